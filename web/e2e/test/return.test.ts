@@ -29,36 +29,58 @@ function write(who: Account, roomId: string, first: number, last: number): Promi
   return pour(url, who, roomId, contents);
 }
 
-/** From now on the page gets no answer; what is returned lets them all through. */
-async function holdAnswers(page: Page): Promise<() => void> {
-  let release = () => {};
-  const released = new Promise<void>((resolve) => {
-    release = resolve;
-  });
+const ROOMS = /\/rooms(\?|$)/;
+const HISTORY = /\/messages(\?|$)/;
+
+/** From now on the page gets no answer; what is returned lets them all through, the `first` before the others. */
+async function holdAnswers(page: Page, first: RegExp): Promise<() => Promise<void>> {
+  const [early, late] = [gate(), gate()];
   await page.route("**/api/**", async (route) => {
-    await released;
+    await (first.test(route.request().url()) ? early : late).opened;
     await route.continue();
   });
-  return release;
+  return async () => {
+    const answered = page.waitForEvent("requestfinished", (request) => first.test(request.url()));
+    early.open();
+    await answered;
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+    late.open();
+  };
 }
 
-test("should show what was there last until the server answers, and then what came in since", async () => {
-  const { ken, roomId, page } = await talk();
-  const release = await holdAnswers(page);
-  await page.reload();
-  await message(page, "h80").waitFor();
-  await sidebar(page).getByRole("link", { name: "Ken" }).waitFor();
-  await composer(page).fill("half a sen");
+function gate() {
+  let open = () => {};
+  const opened = new Promise<void>((resolve) => {
+    open = resolve;
+  });
+  return { open, opened };
+}
 
-  await write(ken, roomId, 81, 140);
-  release();
-  // What is new is read from its beginning, and who was writing goes on.
-  await page.getByTestId("new-line").waitFor();
-  await message(page, "h81").waitFor();
-  await composer(page).pressSequentially("tence");
-  expect(await composer(page).inputValue()).toBe("half a sentence");
-  await page.context().close();
-});
+test.for([
+  ["the rooms", ROOMS],
+  ["the history", HISTORY],
+] as const)(
+  "should show what was there last until the server answers, and then what came in since: %s first",
+  async ([, first]) => {
+    const { ken, roomId, page } = await talk();
+    const address = page.url();
+    // What comes in while somebody looks is read at once, so nobody does.
+    await page.goto("about:blank");
+    await write(ken, roomId, 81, 140);
+    const release = await holdAnswers(page, first);
+    await page.goto(address);
+    await message(page, "h80").waitFor();
+    await sidebar(page).getByRole("link", { name: "Ken" }).waitFor();
+    await composer(page).fill("half a sen");
+    await release();
+    // What is new is read from its beginning, and who was writing goes on.
+    await page.getByTestId("new-line").waitFor();
+    await message(page, "h81").waitFor();
+    await composer(page).pressSequentially("tence");
+    expect(await composer(page).inputValue()).toBe("half a sentence");
+    await page.context().close();
+  },
+);
 
 test("should keep nothing for the next person, nor for the same one after they signed out", async () => {
   const { roomId, page } = await talk();

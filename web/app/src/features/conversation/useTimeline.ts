@@ -74,16 +74,18 @@ export function useTimeline(
   }
   const opening = opened.at;
 
-  const [timeline, setTimeline] = useState<Timeline | null>(null);
+  const [begun, setBegun] = useState<{ timeline: Timeline; opening: string } | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: it begins where the room is opened
   useLayoutEffect(() => {
-    const begun = chat.timeline(roomId, wantedSeq);
-    setTimeline(begun);
+    const timeline = chat.timeline(roomId, wantedSeq);
+    setBegun({ timeline, opening });
     return () => {
-      setTimeline(null);
-      begun.close();
+      setBegun(null);
+      timeline.close();
     };
   }, [chat, roomId, opening]);
+  // A list takes its place by the first messages that it gets: never those of the opening before.
+  const timeline = begun?.opening === opening ? begun.timeline : null;
   const source = timeline ?? nothing;
   const live = useSyncExternalStore(source.subscribe, source.get);
 
