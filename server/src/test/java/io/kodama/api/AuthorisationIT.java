@@ -108,7 +108,7 @@ class AuthorisationIT {
       POST    /admin/admins                  | 403 403 200 200
       GET     /admin/users                   | 403 403 200 200
       PATCH   /admin/users/{user_id}         | 403 403 200 200
-      DELETE  /admin/users/{user_id}         | 401 403 204 204
+      DELETE  /admin/users/{user_id}         | 403 403 204 204
       POST    /admin/users/{user_id}/reset   | 403 403 200 200
       DELETE  /admin/users/{user_id}/second-step | 403 403 204 204
       GET     /admin/users/{user_id}/sign-ins | 403 403 200 200
@@ -390,14 +390,19 @@ class AuthorisationIT {
     Operation asked =
         new Operation(
             operation.method(), operation.path() + query, operation.pointer(), operation.form());
-    // The owner comes last: what the others could end, they would have ended.
-    List<String> others =
-        List.of(person(Who.STRANGER).token(), api.admin().token(), ApiFixture.CONFIGURED_KEY);
-    int[] statuses = new int[others.size() + 1];
-    for (int i = 0; i < others.size(); i++) {
-      statuses[i + 1] = call(asked, self, room, signIn, others.get(i)).status();
+    List<String> tokens =
+        List.of(
+            self.token(),
+            person(Who.STRANGER).token(),
+            api.admin().token(),
+            ApiFixture.CONFIGURED_KEY);
+    // Who may end something comes last: what the others could end, they would have ended.
+    int first = operation.path().startsWith(Api.BASE + "/admin/") ? 0 : 1;
+    int[] statuses = new int[tokens.size()];
+    for (int turn = 0; turn < tokens.size(); turn++) {
+      int column = (first + turn) % tokens.size();
+      statuses[column] = call(asked, self, room, signIn, tokens.get(column)).status();
     }
-    statuses[0] = call(asked, self, room, signIn, self.token()).status();
     return statuses;
   }
 

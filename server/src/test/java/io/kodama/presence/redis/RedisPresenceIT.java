@@ -460,12 +460,13 @@ class RedisPresenceIT extends PresenceContractTest {
     await().during(config.lease().multipliedBy(2)).atMost(LATE).until(presence::isReady);
     long millis = (System.nanoTime() - start) / 1_000_000;
     long perSecond = (fact("stats", "total_commands_processed") - before) * 1000 / millis;
-    // By now the buffers of the connections and a table that grew have been given back.
-    long bytesEach = (fact("memory", "used_memory") - memoryBefore) / 20_000;
 
     assertThat(get(presence.onlineUsers())).isEqualTo(20_000);
     assertThat(perSecond).as("commands each second, scripts' own among them").isLessThan(100);
-    assertThat(bytesEach).as("bytes a user").isLessThan(600);
+    // Redis gives back the buffers of connections, and a table that grew, in its own time.
+    await("bytes a user")
+        .atMost(LATE)
+        .until(() -> (fact("memory", "used_memory") - memoryBefore) / 20_000, each -> each < 600);
 
     observer.send(commands -> commands.flushall()).join();
     await().atMost(LATE).until(() -> get(presence.onlineUsers()) == 20_000);
