@@ -46,8 +46,9 @@
     <jmh.version>1.37</jmh.version>
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <!-- Tests start dozens of JVMs that live for seconds: optimising their code would take most of two cores. -->
-    <short.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</short.jvm>
+    <!-- Tests start dozens of JVMs that live for seconds: optimising their code would take most of two cores, and
+         verifying it an eighth of each start. The servers of the browser's tests and of the package's check verify it. -->
+    <short.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</short.jvm>
   </properties>
 
   <dependencyManagement>

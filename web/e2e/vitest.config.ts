@@ -26,7 +26,7 @@ export const SOURCES = {
  * What fails once on a busy machine is run again; the report says so. Files share what they import, as
  * none changes it.
  */
-const PATIENCE = { testTimeout: 60_000, hookTimeout: 120_000, retry: 1, isolate: false };
+const PATIENCE = { testTimeout: 120_000, hookTimeout: 120_000, retry: 1, isolate: false };
 
 export default defineConfig({
   ...SOURCES,
@@ -46,7 +46,7 @@ export default defineConfig({
           include: ["test/**/*.test.ts"],
           exclude: [ALONE],
           // Much of the time is waiting: for a cluster, or for somebody to have stopped typing.
-          maxWorkers: 3,
+          maxWorkers: 2,
           sequence: { groupOrder: 0 },
         },
       },

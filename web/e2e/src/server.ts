@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 
 export const JAR = join(import.meta.dirname, "../../../server/target/kodama.jar");
+const ARCHIVE = join(JAR, "../kodama.jsa");
 const START_MS = 90_000;
 const STOP_MS = 30_000;
 
@@ -56,6 +57,9 @@ export class KodamaServer {
         ...["--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"],
         // It lives for minutes, and code is compiled once in them, not for months.
         "-XX:TieredStopAtLevel=1",
+        // Classes that an earlier run left in an archive are there at once.
+        ...["-XX:+UseCompactObjectHeaders", `-XX:SharedArchiveFile=${ARCHIVE}`, "-Xshare:auto"],
+        ...["-Xlog:cds=off", "-Xlog:cds+dynamic=off"],
         ...["-jar", JAR, "run", "--port", String(this.#port), "--http.host", "127.0.0.1"],
         ...["--data", join(this.#folder, "data"), ...LIMITS, ...flags],
       ],

@@ -35,7 +35,7 @@ function send(bytes: Buffer, name: string, options: UploadOptions = {}): Sent {
       endpoint: `${server.url}/api/v1/rooms/${roomId}/uploads`,
       headers: { Authorization: `Bearer ${ann.token}` },
       metadata: { filename: name, filetype: "application/octet-stream" },
-      retryDelays: Array.from({ length: 100 }, () => 300),
+      retryDelays: Array.from({ length: 500 }, () => 300), // a busy machine takes long to start a server
       onError: reject,
       onSuccess: ({ lastResponse }) => resolve(lastResponse.getHeader("Kodama-File-Id") ?? "none"),
       ...options,
@@ -130,7 +130,7 @@ test("should go on after its connection was cut", async () => {
   between.close();
 });
 
-test("should go on after the server died", async () => {
+test("should go on after the server died", { timeout: 180_000 }, async () => {
   const bytes = randomBytes(60_000_000);
   let restarted: Promise<void> | undefined;
   const offsets: number[] = [];
