@@ -1,7 +1,7 @@
 package io.kodama.api;
 
 import io.kodama.files.Buffers;
-import io.vertx.core.buffer.Buffer;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -9,13 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Bytes on their way from an event loop to the one thread that reads them, through a fixed room.
- * What the event loop was given is copied at once, so that it lives for a moment only: thousands of
- * small buffers a second that wait for a disk would fill the heap.
  */
 final class BodyPipe {
 
   /** In bytes, for each body that arrives. */
-  static final int ROOM = Buffers.BYTES;
+  static final int ROOM = 64 * 1024;
 
   /** So much is worth waking the reader for while more is coming, or whatever came in so long. */
   private static final int WORTH = ROOM / 2;
@@ -29,7 +27,7 @@ final class BodyPipe {
     CUT
   }
 
-  private static final Buffers ROOMS = new Buffers();
+  private static final Buffers ROOMS = new Buffers(ROOM);
   private static final byte[] NONE = {};
 
   private final Buffers.Loan loan = ROOMS.lend();
@@ -48,24 +46,21 @@ final class BodyPipe {
     return room.length - (int) (arrived - taken);
   }
 
-  /**
-   * Takes as much as fits. Event loop.
-   *
-   * @param from the first byte
-   * @return how many went in
-   */
-  int write(Buffer bytes, int from) {
+  /** Reads as much as fits. Event loop. */
+  void write(ByteBuffer bytes) {
     long before = arrived;
-    int count = Math.min(free(), bytes.length() - from);
+    int count = Math.min(free(), bytes.remaining());
+    if (count <= 0) {
+      return; // full, or left
+    }
     int at = (int) (before % ROOM);
     int first = Math.min(count, ROOM - at);
-    bytes.getBytes(from, from + first, room, at);
-    bytes.getBytes(from + first, from + count, room, 0);
+    bytes.get(room, at, first);
+    bytes.get(room, 0, count - first);
     arrived = before + count;
     if (available() >= wanted) {
       wake();
     }
-    return count;
   }
 
   /** Nothing comes after this, whatever came first counts. Any thread. */

@@ -2,6 +2,7 @@ package io.kodama.api;
 
 import io.kodama.api.BodyPipe.State;
 import io.kodama.api.Problem.Code;
+import io.kodama.http.BodyGate;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -9,6 +10,7 @@ import io.vertx.core.http.HttpServerFileUpload;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.streams.ReadStream;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -27,9 +29,6 @@ final class BodyStream extends InputStream {
 
   private static final Duration SILENCE = Duration.ofSeconds(30);
 
-  /** What a buffer that is asked for mostly has at most. */
-  private static final int BUFFER_BYTES = 8 * 1024;
-
   /** A form's own lines, besides its file. */
   private static final long FORM_BYTES = 8 * 1024;
 
@@ -39,31 +38,42 @@ final class BodyStream extends InputStream {
 
   private final CompletableFuture<@Nullable String> name = new CompletableFuture<>();
 
-  // of the event loop: what did not fit in yet, the first from a byte on, and how many more are to
-  // come
-  private final Deque<Buffer> left = new ArrayDeque<>();
-  private int leftFrom;
-  private int asked;
+  /** Held back since the request came; null when its connection had gone by then. */
+  private final @Nullable BodyGate gate;
+
+  // of the event loop
   private boolean isWhole;
-  private @Nullable ReadStream<Buffer> source;
+  private boolean isTaking;
+
+  /** The part of a form that is read. */
+  private @Nullable ReadStream<Buffer> file;
+
+  /** What Vert.x handed over and did not fit in yet. */
+  private final Deque<ByteBuffer> left = new ArrayDeque<>();
 
   /** Bytes read since more was asked for; of the one thread that reads. */
   private int read;
 
-  private BodyStream(HttpServerRequest request, Context context) {
+  private BodyStream(HttpServerRequest request, Context context, @Nullable BodyGate gate) {
     this.request = request;
     this.context = context;
+    this.gate = gate;
   }
 
-  /** Begins to read a request that was paused. Any thread. */
-  static BodyStream of(HttpServerRequest request, Context context) {
-    BodyStream stream = new BodyStream(request, context);
+  /**
+   * Begins to read a request that was paused. Any thread.
+   *
+   * @param gate that its body waits at since the request came
+   */
+  static BodyStream of(HttpServerRequest request, Context context, @Nullable BodyGate gate) {
+    BodyStream stream = new BodyStream(request, context, gate);
     context.runOnContext(
         run -> {
           try {
             stream.open();
           } catch (RuntimeException e) {
             stream.pipe.end(State.CUT); // it ended while its sender was looked up
+            stream.leaveGate();
           }
         });
     return stream;
@@ -91,19 +101,50 @@ final class BodyStream extends InputStream {
     if (request.getHeader(HttpHeaders.EXPECT) != null) {
       request.response().writeContinue();
     }
-    if (isForm()) {
+    if (gate == null) {
+      pipe.end(State.CUT);
+    } else if (isForm()) {
+      gate.open(Integer.MAX_VALUE); // until its file begins
       request.setExpectMultipart(true);
       request.uploadHandler(this::file);
       request.endHandler(end -> name.complete(null)); // in case there was no file
       request.resume();
     } else {
-      listen(request);
+      request.handler(this::arrivedBefore);
+      request.endHandler(end -> arrivedWhole());
+      request.resume();
+      context.runOnContext(run -> takeFromGate(gate)); // behind what Vert.x hands over by then
     }
+  }
+
+  /** Of a request that waited for the one before it, the beginning was read before the gate was. */
+  private void arrivedBefore(Buffer bytes) {
+    if (isTaking && bytes.length() > 0) {
+      pipe.end(State.CUT); // out of its order
+    } else {
+      left.add(ByteBuffer.wrap(bytes.getBytes()));
+    }
+  }
+
+  private void takeFromGate(BodyGate from) {
+    isTaking = true;
+    from.giveTo(
+        bytes -> {
+          if (left.isEmpty()) {
+            pipe.write(bytes);
+          }
+        });
+    moveOn();
+  }
+
+  private void arrivedWhole() {
+    isWhole = true;
+    moveOn();
   }
 
   /** Only the first file of a form counts. */
   private void file(HttpServerFileUpload upload) {
-    if (source != null) {
+    if (file != null) {
       upload.handler(dropped -> {});
       return;
     }
@@ -112,20 +153,19 @@ final class BodyStream extends InputStream {
   }
 
   private void listen(ReadStream<Buffer> stream) {
-    source = stream;
-    stream.pause();
+    file = stream;
     stream.handler(
         bytes -> {
-          asked--;
-          left.add(bytes);
+          left.add(ByteBuffer.wrap(bytes.getBytes()));
           moveOn();
         });
     stream.endHandler(
         end -> {
-          isWhole = true;
-          moveOn();
+          leaveGate(); // behind it there may be more
+          arrivedWhole();
         });
     stream.exceptionHandler(cut -> breakOff());
+    stream.resume();
     moveOn();
   }
 
@@ -139,19 +179,18 @@ final class BodyStream extends InputStream {
   /** Event loop: what fits goes in, and as much more is asked for as will fit. */
   private void moveOn() {
     while (!left.isEmpty() && pipe.free() > 0) {
-      leftFrom += pipe.write(left.getFirst(), leftFrom);
-      if (leftFrom == left.getFirst().length()) {
+      pipe.write(left.getFirst());
+      if (!left.getFirst().hasRemaining()) {
         left.removeFirst();
-        leftFrom = 0;
       }
     }
     if (isWhole && left.isEmpty()) {
       pipe.end(State.ENDED);
-    } else if (source != null && !isWhole) {
-      int more = left.isEmpty() ? pipe.free() / BUFFER_BYTES - asked : 0;
-      if (more > 0) {
-        asked += more;
-        source.fetch(more);
+    } else if (!isWhole && gate != null) {
+      if (file == null) {
+        gate.moveOn();
+      } else {
+        gate.open(left.isEmpty() ? pipe.free() : 0);
       }
     }
   }
@@ -216,7 +255,21 @@ final class BodyStream extends InputStream {
   @Override
   public void close() {
     pipe.end(State.CUT);
-    context.runOnContext(run -> pipe.leave());
+    context.runOnContext(
+        run -> {
+          pipe.leave();
+          if (!isWhole) {
+            request.pause(); // whoever answers decides about the rest
+          }
+          leaveGate();
+        });
+  }
+
+  /** Event loop. */
+  private void leaveGate() {
+    if (gate != null) {
+      gate.leave();
+    }
   }
 
   private State await() {

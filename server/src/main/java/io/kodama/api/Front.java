@@ -3,6 +3,7 @@ package io.kodama.api;
 import io.kodama.api.Answer.FilePart;
 import io.kodama.api.Problem.Code;
 import io.kodama.files.Source;
+import io.kodama.http.BodyGate;
 import io.kodama.http.ClientAddress;
 import io.kodama.store.StoreUnavailableException;
 import io.kodama.store.UnknownCursorException;
@@ -90,7 +91,8 @@ final class Front {
             query,
             addresses.of(request),
             addresses.serverOf(request),
-            endpoint);
+            endpoint,
+            endpoint.isStreamed() ? BodyGate.of(request) : null);
     if (endpoint.takesMuch()) {
       request.pause();
       start(exchange, null);
@@ -272,7 +274,11 @@ final class Front {
     return Map.copyOf(first);
   }
 
-  /** A request under way. */
+  /**
+   * A request under way.
+   *
+   * @param gate that holds back a body which its handler reads itself
+   */
   private record Exchange(
       Context context,
       HttpServerRequest request,
@@ -280,7 +286,8 @@ final class Front {
       Map<String, String> query,
       String address,
       String server,
-      Endpoint endpoint) {
+      Endpoint endpoint,
+      @Nullable BodyGate gate) {
 
     /** What the client says it is. */
     String client() {
@@ -335,12 +342,18 @@ final class Front {
 
     /** The body, to be read by the virtual thread that asks. */
     BodyStream stream() {
-      return BodyStream.of(request, context);
+      return BodyStream.of(request, context, gate);
     }
 
     /** Any thread. */
     void send(EncodedAnswer answer) {
-      context.runOnContext(run -> answer.write(request));
+      context.runOnContext(
+          run -> {
+            if (gate != null) {
+              gate.leave(); // the rest is the answer's to decide about
+            }
+            answer.write(request);
+          });
     }
   }
 }

@@ -9,18 +9,30 @@ import java.util.concurrent.BlockingQueue;
  */
 public final class Buffers {
 
-  /** How long each is. */
+  /** How long each is, unless said otherwise. */
   public static final int BYTES = 64 * 1024;
 
   /** For a hundred files at once; more are made when they are needed, and not kept. */
   private static final int KEPT = 128;
 
   private final BlockingQueue<byte[]> free = new ArrayBlockingQueue<>(KEPT);
+  private final int length;
+
+  public Buffers() {
+    this(BYTES);
+  }
+
+  /**
+   * @param length of each, in bytes
+   */
+  public Buffers(int length) {
+    this.length = length;
+  }
 
   /** A buffer, with what was written there last. */
   public Loan lend() {
     byte[] buffer = free.poll();
-    return new Loan(buffer == null ? new byte[BYTES] : buffer);
+    return new Loan(buffer == null ? new byte[length] : buffer);
   }
 
   /** Who has it alone reads and writes there, until they close this. */

@@ -13,7 +13,8 @@ import java.nio.file.StandardOpenOption;
  */
 final class DraftStream extends OutputStream {
 
-  private static final int AT_ONCE = 2 << 20;
+  /** Little enough that a commit which comes meanwhile hardly waits. */
+  private static final int AT_ONCE = 256 << 10;
 
   private final FileChannel channel;
   private final SyncTurns turns;

@@ -3,8 +3,9 @@ package io.kodama.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.api.BodyPipe.State;
-import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,10 @@ class BodyPipeTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private final BodyPipe pipe = new BodyPipe();
+
+  private static ByteBuffer bytes(String text) {
+    return StandardCharsets.UTF_8.encode(text);
+  }
 
   @Test
   void shouldHandOnEveryByteInOrderWhateverItsPieces() throws Exception {
@@ -26,9 +31,9 @@ class BodyPipeTest {
                   Random random = new Random(2);
                   for (int at = 0; at < all.length; ) {
                     int size = Math.min(all.length - at, random.nextInt(20_000));
-                    Buffer bytes = Buffer.buffer(all).slice(at, at + size);
-                    for (int from = 0; from < size; from += pipe.write(bytes, from)) {
-                      Thread.onSpinWait();
+                    ByteBuffer bytes = ByteBuffer.wrap(all, at, size);
+                    while (bytes.hasRemaining()) {
+                      pipe.write(bytes);
                     }
                     at += size;
                   }
@@ -47,17 +52,19 @@ class BodyPipeTest {
 
   @Test
   void shouldTakeNoMoreThanItHasRoomFor() {
-    Buffer large = Buffer.buffer(new byte[BodyPipe.ROOM + 10]);
+    ByteBuffer large = ByteBuffer.allocate(BodyPipe.ROOM + 10);
 
-    assertThat(pipe.write(large, 0)).isEqualTo(BodyPipe.ROOM);
-    assertThat(pipe.write(large, BodyPipe.ROOM)).isZero();
+    pipe.write(large);
+    pipe.write(large);
+    assertThat(large.remaining()).isEqualTo(10);
     pipe.read(new byte[4], 0, 4);
-    assertThat(pipe.write(large, BodyPipe.ROOM)).isEqualTo(4);
+    pipe.write(large);
+    assertThat(large.remaining()).isEqualTo(6);
   }
 
   @Test
   void shouldEndBehindWhatCame() throws Exception {
-    pipe.write(Buffer.buffer("abc"), 0);
+    pipe.write(bytes("abc"));
     pipe.end(State.CUT);
     pipe.end(State.ENDED);
 
@@ -68,11 +75,11 @@ class BodyPipeTest {
 
   @Test
   void shouldTakeNothingAfterItsRoomIsTheNextBodys() {
-    pipe.write(Buffer.buffer("late"), 0);
+    pipe.write(bytes("late"));
     pipe.leave();
     pipe.leave();
     BodyPipe next = new BodyPipe();
-    next.write(Buffer.buffer("next"), 0);
+    next.write(bytes("next"));
 
     assertThat(pipe.free()).isNotPositive();
     byte[] read = new byte[4];

@@ -1,5 +1,6 @@
 package io.kodama.api;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -237,6 +238,28 @@ class FilesIT {
                       BodyHandlers.ofString())
                   .statusCode())
           .isEqualTo(422);
+    }
+  }
+
+  /** Their bytes begin to arrive before it is their turn. */
+  @Test
+  void shouldTakeFilesThatFollowEachOtherOnOneConnection() throws Exception {
+    String content =
+        new Random(1).ints(1_000_000, 'a', 'z').mapToObj(Character::toString).collect(joining());
+    byte[] digest =
+        MessageDigest.getInstance("SHA-256").digest(content.getBytes(StandardCharsets.US_ASCII));
+    String head =
+        "Host: kodama\r\nAuthorization: Bearer %s\r\nContent-Digest: sha-256=:%s:\r\n"
+            .formatted(ann.token(), Base64.getEncoder().encodeToString(digest));
+    String upload =
+        "POST /api/v1/rooms/%s/files?name=a HTTP/1.1\r\n%sContent-Length: %d\r\n\r\n%s"
+            .formatted(room, head, content.length(), content);
+    String last = "GET /api/v1/nothing HTTP/1.1\r\nHost: kodama\r\nConnection: close\r\n\r\n";
+
+    try (RawRequest request = RawRequest.to(api.client.base(), upload.repeat(3) + last)) {
+      assertThat(request.text().split("HTTP/1.1 ", -1))
+          .extracting(answer -> answer.isEmpty() ? "" : answer.substring(0, 3))
+          .containsExactly("", "201", "201", "201", "404");
     }
   }
 

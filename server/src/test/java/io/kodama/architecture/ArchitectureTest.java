@@ -183,7 +183,8 @@ class ArchitectureTest {
   /** Who may use a library; everybody else reaches it through a port. */
   private static final Map<String, Set<String>> VENDORS =
       Map.ofEntries(
-          Map.entry("io.netty..", Set.of("gateway", "gateway.live", "gateway.socket", "redis")),
+          Map.entry(
+              "io.netty..", Set.of("http", "gateway", "gateway.live", "gateway.socket", "redis")),
           Map.entry("io.vertx..", Set.of("gateway", "api", "http", "app")),
           Map.entry(
               "io.lettuce..",

@@ -26,7 +26,7 @@ public final class FilesScenario implements Scenario {
   private static final int SECONDS = 8;
   private static final int AT_ONCE = 100;
   private static final double DOWN = 400e6;
-  private static final double UP = 150e6;
+  private static final double UP = 160e6;
 
   private static final List<String> COLUMNS =
       List.of(
@@ -50,12 +50,18 @@ public final class FilesScenario implements Scenario {
     String warmUp = run.warmUp(rate, seconds);
     Findings found = new Findings();
     try (MemoryPeak memory = new MemoryPeak(run.target())) {
-      warmUp(run, transfers, run.warmUpSeconds(seconds));
+      int practice = run.warmUpSeconds(seconds);
+      if (practice > 0) {
+        warmUp(run, transfers, practice);
+        found.figures.add(
+            Figure.less("memory_alone", "memory for files alone", memory.megabytes(), "MB"));
+      }
       Step without = run.step(rate, seconds);
       found.messages(without);
       beside(run, transfers, Kind.DOWN, DOWN, without, found, memory);
       beside(run, transfers, Kind.UP, UP, without, found, memory);
-      found.figures.add(Figure.less("memory", "memory for these", memory.megabytes(), "MB"));
+      found.figures.add(
+          Figure.less("memory", "with what messages took besides", memory.megabytes(), "MB"));
       for (Kind kind : Kind.values()) {
         run.say("%s, as fast as they go".formatted(name(kind)));
         Cpu before = run.target().cpu();
@@ -75,13 +81,14 @@ public final class FilesScenario implements Scenario {
             "Files have 8 MiB and parts of them 1 MiB. What comes down is held to what was sent."));
   }
 
-  /** Sending takes ten times as much code as reading, and that compiles for seconds. */
+  /**
+   * Sending takes ten times as much code as reading, and that compiles for seconds. No message is
+   * sent meanwhile, so what memory the server takes is for files.
+   */
   private static void warmUp(Run run, Transfers transfers, int seconds) {
-    if (seconds > 0) {
-      run.say("files, before anything that counts");
-      transfers.run(Kind.UP, AT_ONCE, UP, seconds);
-      transfers.run(Kind.DOWN, AT_ONCE, DOWN, Math.max(1, seconds / 4.0));
-    }
+    run.say("files, before anything that counts");
+    transfers.run(Kind.UP, AT_ONCE, UP, seconds);
+    transfers.run(Kind.DOWN, AT_ONCE, DOWN, Math.max(1, seconds / 4.0));
   }
 
   private static String name(Kind kind) {
