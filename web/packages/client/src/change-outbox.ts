@@ -27,8 +27,7 @@ import { randomUuid } from "./uuid.js";
 export interface LocalChanges {
   /** Those that timelines show and the server does not tell of yet, and edits that were refused. */
   readonly pending: Readable<readonly PendingChange[]>;
-  /** Writes one's own message anew, as it is given here. */
-  /** Without content nothing but the files is left, where there are any. */
+  /** Writes one's own message anew, as it is given here; without content nothing but its files is left. */
   edit(message: Message, content: string): PendingChange;
   /** For everybody. It can be taken back with `discard` for so long. */
   delete(message: MessagePlace, undoMs?: number): PendingChange;

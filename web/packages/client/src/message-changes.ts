@@ -28,8 +28,9 @@ export class MessageChangesApi {
   /**
    * Writes one's own message anew. With `rev`, the state that was edited, it rejects with the code
    * `changed` when the message was changed since.
+   *
+   * @param content empty to leave nothing but the message's files
    */
-  /** @param content empty to leave nothing but the message's files */
   edit(
     roomId: string,
     seq: number,

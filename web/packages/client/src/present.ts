@@ -37,6 +37,11 @@ export class Present implements ChangeListener {
   #rev: number | undefined;
   /** Where the room stands, as far as is known. */
   #newest = 0;
+  /**
+   * The last page ended before the newest change. A message that had changed again was left for the
+   * next one, and with it which reactions to it are one's own.
+   */
+  #isCut = false;
   /** The room may stand elsewhere than is known. */
   #isUnsure = false;
   #isReading = false;
@@ -68,7 +73,7 @@ export class Present implements ChangeListener {
 
   changed({ afterRev, rev, messages }: Changes): void {
     this.#newest = Math.max(this.#newest, rev);
-    if (this.#rev !== undefined && afterRev <= this.#rev) {
+    if (this.#rev !== undefined && afterRev <= this.#rev && !this.#isCut) {
       this.#take(rev, messages);
     }
     void this.#catchUp();
@@ -80,13 +85,15 @@ export class Present implements ChangeListener {
 
   close(): void {
     this.#rev = undefined;
+    this.#isCut = false;
     this.#pause.stop();
     this.#end();
   }
 
-  #take(rev: number, messages: readonly Message[]): void {
+  #take(rev: number, messages: readonly Message[], isCut = false): void {
     if (this.#rev !== undefined && rev > this.#rev) {
       this.#rev = rev;
+      this.#isCut = isCut;
       this.#kept.replace(messages);
     }
   }
@@ -105,12 +112,14 @@ export class Present implements ChangeListener {
       const page = await this.#kept.since({ afterRev: from, minSeq, limit: PAGE });
       // Older messages may have come in meanwhile.
       if (this.#rev !== undefined && this.#rev >= from && this.#kept.first() === minSeq) {
-        this.#take(page.rev, page.messages);
+        this.#take(page.rev, page.messages, page.hasMore);
+        this.#newest = Math.max(this.#newest, page.hasMore ? page.rev + 1 : page.rev);
       }
       this.#failures = page.rev > from ? 0 : this.#failures + 1;
     } catch (error) {
       if (error instanceof ProblemError && error.code === "unknown_rev") {
         this.#rev = undefined;
+        this.#isCut = false;
         this.#newest = 0;
         this.#kept.readAnew();
       } else {

@@ -1,5 +1,7 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import type { Message, Timeline } from "../src/index.js";
+import { ChangeFeed, type Changes } from "../src/change-feed.js";
+import type { ChangePage, ChangeRange, Message, Timeline } from "../src/index.js";
+import { Present } from "../src/present.js";
 import { atEnd, Ear, startServer, until } from "./fake/harness.js";
 import { Random } from "./fake/random.js";
 import type { FakeServer, Fate } from "./fake/server.js";
@@ -127,6 +129,46 @@ describe("messages of a timeline", () => {
     await until(() => expect(at(timeline, 1)?.rev).toBeUndefined());
     server.change(ROOM, (room) => room.edit(2, "after it"));
     await until(() => expect(at(timeline, 2)?.content).toBe("after it"));
+  });
+});
+
+describe("changes in several pages", () => {
+  // They would not say which reactions are one's own, of a message that the first page left out.
+  it("should not be mixed with those that come unasked", async () => {
+    const feed = new ChangeFeed();
+    const taken: string[] = [];
+    const asked: (number | undefined)[] = [];
+    const answers: ((page: ChangePage) => void)[] = [];
+    const present = new Present(feed, ROOM, {
+      first: () => 1,
+      replace: (states) => taken.push(...states.map(({ content }) => content)),
+      readAnew: () => {},
+      since: ({ afterRev }: ChangeRange) => {
+        asked.push(afterRev);
+        return new Promise((resolve) => answers.push(resolve));
+      },
+    });
+    atEnd(() => present.close());
+    const state = (content: string) => [{ content } as Message];
+    const unasked = (afterRev: number, rev: number, content: string): Changes => ({
+      type: "changes",
+      roomId: ROOM,
+      afterRev,
+      rev,
+      messages: state(content),
+    });
+
+    present.begin(0);
+    feed.changed(unasked(150, 201, "a jump"));
+    answers[0]?.({ messages: state("first page"), rev: 200, hasMore: true });
+    await until(() => expect(asked).toEqual([0, 200]));
+    feed.changed(unasked(199, 202, "between"));
+    answers[1]?.({ messages: state("second page"), rev: 202, hasMore: false });
+    await until(() => expect(taken).toEqual(["first page", "second page"]));
+    feed.changed(unasked(202, 203, "live"));
+
+    expect(taken).toEqual(["first page", "second page", "live"]);
+    expect(asked).toHaveLength(2);
   });
 });
 

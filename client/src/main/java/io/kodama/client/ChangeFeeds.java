@@ -45,6 +45,13 @@ final class ChangeFeeds {
     final String roomId;
     long rev;
     long newest;
+
+    /**
+     * The last answer ended before the newest change. A message that had changed again was left for
+     * the next one, and with it which reactions to it are the reader's own.
+     */
+    boolean isCut;
+
     boolean asking;
     int failures;
     long notBefore;
@@ -146,7 +153,7 @@ final class ChangeFeeds {
     lock.lock();
     try {
       Feed feed = feed(changes.roomId(), changes.afterRev());
-      boolean leads = changes.afterRev() <= feed.rev && changes.rev() > feed.rev;
+      boolean leads = !feed.isCut && changes.afterRev() <= feed.rev && changes.rev() > feed.rev;
       if (leads) {
         feed.rev = changes.rev();
       }
@@ -173,6 +180,7 @@ final class ChangeFeeds {
       boolean leads = isWhole && changes.rev() > feed.rev;
       if (leads) {
         feed.rev = changes.rev();
+        feed.isCut = changes.hasMore();
       }
       if (changes.rev() > question.afterRev || !isWhole || feed.newest <= feed.rev) {
         feed.failures = 0;
@@ -278,6 +286,7 @@ final class ChangeFeeds {
     long minSeq = firstKept.applyAsLong(feed.roomId);
     if (minSeq == NOTHING) {
       feed.rev = Math.max(feed.rev, feed.newest);
+      feed.isCut = false;
       return null;
     }
     feed.asking = true;
