@@ -994,8 +994,9 @@ components:
           mine:
             type: boolean
             description: |
-              Whether the reader is one of them. Unasked `changes` say it only to those whose own reactions are changed: where
-              it is absent, a client keeps what it knew, and `false` for a reaction that is new to it.
+              Whether the reader is one of them. `message` says it only to those whose own reactions are among these, and unasked
+              `changes` to those whose own are changed: where it is absent, a client keeps what it knew, and `false` for a
+              reaction that is new to it.
     ErrorCode:
       enum: [bad_request, not_member, too_large, rate_limited, busy, not_found, not_allowed, unknown_rev, internal]
       description: |

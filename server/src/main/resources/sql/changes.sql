@@ -77,6 +77,9 @@ ORDER BY c.rev
 -- name: own_reactions
 SELECT seq, reaction, user_id, is_on FROM reactions WHERE room_id = :room_id AND rev > :after_rev AND rev <= :to_rev
 
+-- name: reactions_to_messages
+SELECT seq, reaction, user_id, is_on FROM reactions WHERE room_id = :room_id AND seq = ANY (:seqs::bigint[]) AND is_on
+
 -- name: reactions_of_reader
 SELECT r.room_id, r.seq, r.reaction FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)
 CROSS JOIN LATERAL (

@@ -2,17 +2,12 @@ package io.kodama.gateway;
 
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
-import java.util.Map;
 
-/**
- * Changes of messages for everybody in a room who asked to hear of them.
- *
- * @param own for users whose own reactions are among them: the same, and which are theirs
- */
+/** Changes of messages for everybody in a room who asked to hear of them. */
 @SuppressWarnings("ArrayRecordComponent") // handed on, never compared
-record ChangesFrame(RoomId roomId, byte[] bytes, Map<UserId, byte[]> own) {
+record ChangesFrame(RoomId roomId, byte[] bytes, OwnFrames own) {
 
   byte[] of(UserId user) {
-    return own.isEmpty() ? bytes : own.getOrDefault(user, bytes);
+    return own.of(user, bytes);
   }
 }

@@ -57,8 +57,9 @@ public final class Gateway implements AutoCloseable {
     this.config = config;
     upgrade = new WebSocketUpgrade(origins, config.maxFrameBytes());
     connections = new Connections(config.maxConnections(), clock, metrics);
-    RoomFeeds feeds = new RoomFeeds(ports.inbox(), ports.messages(), virtualThreads, metrics);
-    Revisions revisions = new Revisions(ports.changes(), feeds, connections, virtualThreads);
+    RoomFeeds feeds =
+        new RoomFeeds(ports.inbox(), ports.messages(), ports.changes(), virtualThreads, metrics);
+    Revisions revisions = new Revisions(ports.changes(), feeds, virtualThreads);
     archive = new Archive(ports.rooms());
     live =
         new LiveEvents(

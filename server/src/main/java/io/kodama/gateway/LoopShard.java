@@ -165,14 +165,15 @@ final class LoopShard {
       if (seats == null) {
         continue;
       }
-      ByteBuf shared = seats.size() < MANY_SEATS ? null : WebSocketFrames.text(roomFrame.bytes());
+      boolean isShared = seats.size() >= MANY_SEATS && roomFrame.own().isEmpty();
+      ByteBuf shared = isShared ? WebSocketFrames.text(roomFrame.bytes()) : null;
       // Backwards, because who reads too slowly loses the seat on the way.
       for (int i = seats.size() - 1; i >= 0; i--) {
         Seat seat = seats.get(i);
         Connection connection = seat.connection();
         if (roomFrame.seq() > seat.after() && !connection.isUser(roomFrame.except())) {
           if (shared == null || !connection.write(shared)) {
-            connection.send(roomFrame.bytes());
+            connection.send(bytes(roomFrame, connection));
           }
           copies++;
         }
@@ -182,6 +183,13 @@ final class LoopShard {
       }
     }
     record(roomFrames, copies);
+  }
+
+  private static byte[] bytes(RoomFrame roomFrame, Connection connection) {
+    ConnectionState.Identity identity = roomFrame.own().isEmpty() ? null : connection.identity();
+    return identity == null
+        ? roomFrame.bytes()
+        : roomFrame.own().of(identity.userId(), roomFrame.bytes());
   }
 
   /** The same for changes of messages, for those who asked to hear of them. */

@@ -1,9 +1,7 @@
 package io.kodama.gateway;
 
 import io.kodama.message.Message;
-import io.kodama.message.Reaction;
 import io.kodama.message.RoomId;
-import io.kodama.message.UserId;
 import io.kodama.protocol.PageSize;
 import io.kodama.protocol.ServerFrames;
 import io.kodama.runtime.Backoff;
@@ -13,12 +11,11 @@ import io.kodama.store.ChangeStore.OwnReaction;
 import io.kodama.store.RoomHead;
 import io.kodama.store.StoreUnavailableException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,13 +42,11 @@ final class Revisions {
 
   private final ChangeStore store;
   private final RoomFeeds feeds;
-  private final Connections connections;
   private final Executor virtualThreads;
 
-  Revisions(ChangeStore store, RoomFeeds feeds, Connections connections, Executor virtualThreads) {
+  Revisions(ChangeStore store, RoomFeeds feeds, Executor virtualThreads) {
     this.store = store;
     this.feeds = feeds;
-    this.connections = connections;
     this.virtualThreads = virtualThreads;
   }
 
@@ -128,34 +123,10 @@ final class Revisions {
     }
   }
 
-  private ChangesFrame frame(
+  private static ChangesFrame frame(
       RoomId room, long after, long rev, List<Message> messages, List<OwnReaction> own) {
-    Map<UserId, byte[]> frames = new HashMap<>();
-    own.stream()
-        .collect(Collectors.groupingBy(OwnReaction::userId))
-        .forEach(
-            (user, theirs) -> {
-              if (!connections.of(user).isEmpty()) {
-                List<Message> seen = messages.stream().map(m -> seen(m, theirs)).toList();
-                frames.put(user, ServerFrames.changes(room, after, rev, seen, false));
-              }
-            });
-    return new ChangesFrame(room, ServerFrames.changes(room, after, rev, messages, false), frames);
-  }
-
-  private static Message seen(Message message, List<OwnReaction> own) {
-    List<OwnReaction> here = own.stream().filter(o -> o.seq() == message.seq()).toList();
-    return here.isEmpty()
-        ? message
-        : message.withReactions(
-            message.revision().reactions().stream().map(r -> seen(r, here)).toList());
-  }
-
-  private static Reaction seen(Reaction reaction, List<OwnReaction> own) {
-    return own.stream()
-        .filter(o -> o.reaction().equals(reaction.reaction()))
-        .findFirst()
-        .map(o -> reaction.withMine(o.on()))
-        .orElse(reaction);
+    Function<List<Message>, byte[]> encoding =
+        seen -> ServerFrames.changes(room, after, rev, seen, false);
+    return new ChangesFrame(room, encoding.apply(messages), new OwnFrames(messages, own, encoding));
   }
 }

@@ -3,8 +3,9 @@ package io.kodama.gateway;
 import io.kodama.delivery.DeliveryInbox;
 import io.kodama.message.Message;
 import io.kodama.message.RoomId;
-import io.kodama.protocol.ServerFrames;
 import io.kodama.runtime.Backoff;
+import io.kodama.store.ChangeStore;
+import io.kodama.store.ChangeStore.OwnReaction;
 import io.kodama.store.MessageStore;
 import io.kodama.store.RoomHead;
 import io.kodama.store.StoreUnavailableException;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -53,12 +53,19 @@ final class RoomFeeds {
   private final ReentrantLock turn = new ReentrantLock();
   private final DeliveryInbox inbox;
   private final MessageStore store;
+  private final ChangeStore changes;
   private final Executor virtualThreads;
   private final Metrics metrics;
 
-  RoomFeeds(DeliveryInbox inbox, MessageStore store, Executor virtualThreads, Metrics metrics) {
+  RoomFeeds(
+      DeliveryInbox inbox,
+      MessageStore store,
+      ChangeStore changes,
+      Executor virtualThreads,
+      Metrics metrics) {
     this.inbox = inbox;
     this.store = store;
+    this.changes = changes;
     this.virtualThreads = virtualThreads;
     this.metrics = metrics;
   }
@@ -141,10 +148,18 @@ final class RoomFeeds {
       Dispatch dispatch = new Dispatch();
       for (Message message : messages) {
         RoomFeed feed = feeds.get(message.roomId());
-        if (feed != null) {
+        if (feed == null) {
+          continue;
+        }
+        if (!message.revision().reactions().isEmpty()) {
+          // Told once more, long after its commit: whose reactions these are, the store knows.
+          if (feed.shouldReach(message.seq())) {
+            closeGap(feed, ReconciledFor.GAP);
+          }
+        } else {
           switch (feed.offer(message.seq())) {
             case NEXT -> {
-              dispatch.add(feed, message, committedAt);
+              dispatch.add(feed, message, List.of(), committedAt);
               metrics.traces().delivered(message.clientId(), committedAt);
             }
             case GAP -> closeGap(feed, ReconciledFor.GAP);
@@ -244,7 +259,8 @@ final class RoomFeeds {
     while (feeds.get(feed.roomId()) == feed) {
       try {
         long from = feed.position() + 1;
-        if (handOn(feed, store.run(feed.roomId(), from, from + PAGE - 1, PAGE))) {
+        List<Message> run = store.run(feed.roomId(), from, from + PAGE - 1, PAGE);
+        if (handOn(feed, run, changes.reactionsTo(feed.roomId(), run))) {
           return;
         }
         backoff.reset();
@@ -258,14 +274,17 @@ final class RoomFeeds {
     }
   }
 
-  /** Whether the gap is closed. */
-  private boolean handOn(RoomFeed feed, List<Message> run) {
+  /**
+   * @param reactions who reacted to these messages before they came here
+   * @return whether the gap is closed
+   */
+  private boolean handOn(RoomFeed feed, List<Message> run, List<OwnReaction> reactions) {
     turn.lock();
     try {
       Dispatch dispatch = new Dispatch();
       for (Message message : run) {
         if (feed.offer(message.seq()) == RoomFeed.Verdict.NEXT) {
-          dispatch.add(feed, message, null);
+          dispatch.add(feed, message, reactions, null);
         }
       }
       dispatch.send();
@@ -289,33 +308,6 @@ final class RoomFeeds {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
-    }
-  }
-
-  /** What leaves in one go: one task for each event loop concerned. */
-  private static final class Dispatch {
-    private final Map<LoopShard, List<RoomFrame>> roomFrames = new HashMap<>();
-
-    void add(RoomFeed feed, Message message, @Nullable Instant committedAt) {
-      LoopShard[] shards = feed.shards();
-      if (shards.length > 0) {
-        byte[] frame = ServerFrames.message(message);
-        add(shards, new RoomFrame(feed.roomId(), frame, message.seq(), null, committedAt));
-      }
-    }
-
-    void add(RoomFeed feed, RoomFrame roomFrame) {
-      add(feed.shards(), roomFrame);
-    }
-
-    private void add(LoopShard[] shards, RoomFrame roomFrame) {
-      for (LoopShard shard : shards) {
-        roomFrames.computeIfAbsent(shard, s -> new ArrayList<>()).add(roomFrame);
-      }
-    }
-
-    void send() {
-      roomFrames.forEach((shard, list) -> shard.execute(() -> shard.hand(list)));
     }
   }
 }

@@ -121,6 +121,9 @@ public interface ChangeStore {
    */
   record OwnReaction(long seq, String reaction, UserId userId, boolean on) {}
 
+  /** Who reacted to messages of a room, as it is now; those without reactions cost nothing. */
+  List<OwnReaction> reactionsTo(RoomId room, List<Message> messages);
+
   /** Messages as one reader sees them, who learns which reactions are their own. */
   List<Message> seenBy(UserId reader, List<Message> messages);
 

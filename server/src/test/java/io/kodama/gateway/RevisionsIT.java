@@ -68,6 +68,12 @@ class RevisionsIT {
     connection.await(ServerFrame.Live.class, SOON);
   }
 
+  /** Stores a message of Bob's without a hint. */
+  private void append(String content) {
+    FIXTURE.messages.append(
+        List.of(new Draft(room, bob, UUID.randomUUID(), "text", content, Instant.now(), null)));
+  }
+
   private long change(long seq, UserId user, Change change) {
     Wanted wanted = new Wanted(room, seq, user, change, false, Instant.EPOCH, Instant.now());
     Outcome outcome = CHANGES.apply(List.of(wanted)).getFirst();
@@ -217,6 +223,34 @@ class RevisionsIT {
     }
   }
 
+  /** As when a hint was lost: the message is read from the store, with all that became of it. */
+  @Test
+  void shouldSayWhatIsTheirOwnOfAMessageThatWasReactedToBeforeItCame() throws IOException {
+    try (RawConnection first = listen(ann);
+        RawConnection second = listen(bob)) {
+      append("one");
+      changeAndTell(1, bob, new Change.React("👍", true));
+
+      assertThat(awaitFrame(second, "message", 1).at("/reactions/0/mine").booleanValue()).isTrue();
+      JsonNode others = awaitFrame(first, "message", 1).at("/reactions/0");
+      assertThat(others.get("count").longValue()).isEqualTo(1);
+      assertThat(others.has("mine")).isFalse();
+    }
+  }
+
+  /** As when a worker ended before it could tell, and the next one does. */
+  @Test
+  void shouldSayWhatIsTheirOwnOfAMessageThatIsToldLate() throws IOException {
+    try (RawConnection connection = listen(bob)) {
+      append("one");
+      change(1, bob, new Change.React("👍", true));
+      FIXTURE.delivery.committed(FIXTURE.messages.run(room, 1, 1, 1), Instant.now());
+
+      assertThat(awaitFrame(connection, "message", 1).at("/reactions/0/mine").booleanValue())
+          .isTrue();
+    }
+  }
+
   @Test
   void shouldAnswerWhatWasChangedSince() throws IOException {
     try (RawConnection connection = listen(ann)) {
@@ -252,8 +286,7 @@ class RevisionsIT {
   void shouldNeverTellOfAChangeBeforeItsMessage() throws IOException {
     try (RawConnection connection = listen(ann)) {
       for (int i = 1; i <= 20; i++) {
-        FIXTURE.messages.append(
-            List.of(new Draft(room, bob, UUID.randomUUID(), "text", "m" + i, Instant.now(), null)));
+        append("m" + i);
         changeAndTell(i, bob, new Change.Edit("x" + i, null));
       }
       await()

@@ -351,6 +351,8 @@ public abstract class ChangeStoreContractTest {
     change(1, bob, unreact("👍"));
     assertThat(stores().changes().ownReactions(room, 2, 3))
         .containsExactly(new ChangeStore.OwnReaction(1, "👍", bob, false));
+    assertThat(stores().changes().reactionsTo(room, history().messages()))
+        .containsExactly(new ChangeStore.OwnReaction(1, "🌲", ann, true));
   }
 
   @Test

@@ -84,9 +84,9 @@ public class FanoutBenchmark {
     public void flush(ChannelHandlerContext context) {}
   }
 
-  @SuppressWarnings("NullAway") // nothing is missing, so the store is never asked
+  @SuppressWarnings("NullAway") // nothing is missing, so the stores are never asked
   private RoomFeeds feeds() {
-    return new RoomFeeds(delivery, null, Runnable::run, metrics);
+    return new RoomFeeds(delivery, null, null, Runnable::run, metrics);
   }
 
   @SuppressWarnings("NullAway") // nobody joins, sends or reads history here

@@ -8,6 +8,8 @@ import io.kodama.store.ChangePage;
 import io.kodama.store.ChangeStore;
 import io.kodama.store.Slice;
 import io.kodama.store.UnknownCursorException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +22,7 @@ public final class PostgresChangeStore implements ChangeStore {
 
   private static final Sql AFTER = Sql.of("changes", "changes_after");
   private static final Sql OWN = Sql.of("changes", "own_reactions");
+  private static final Sql TO_MESSAGES = Sql.of("changes", "reactions_to_messages");
   private static final Sql OF_READER = Sql.of("changes", "reactions_of_reader");
   private static final Sql PINNED = Sql.of("changes", "pinned_messages");
   private static final Sql REACTORS = Sql.of("changes", "reactors");
@@ -70,23 +73,41 @@ public final class PostgresChangeStore implements ChangeStore {
             statement.set("room_id", room.value());
             statement.set("after_rev", afterRev);
             statement.set("to_rev", toRev);
-            return statement.all(
-                row ->
-                    new OwnReaction(
-                        row.getLong(1),
-                        row.getString(2),
-                        new UserId(row.getLong(3)),
-                        row.getBoolean(4)));
+            return statement.all(PostgresChangeStore::ownReaction);
           }
         });
+  }
+
+  @Override
+  public List<OwnReaction> reactionsTo(RoomId room, List<Message> messages) {
+    List<Message> reacted = reacted(messages);
+    return reacted.isEmpty()
+        ? List.of()
+        : database.autocommit(
+            "read who reacted to messages of room " + room,
+            connection -> {
+              try (Query statement = TO_MESSAGES.on(connection)) {
+                statement.set("room_id", room.value());
+                statement.setLongs("seqs", reacted, Message::seq);
+                return statement.all(PostgresChangeStore::ownReaction);
+              }
+            });
+  }
+
+  private static OwnReaction ownReaction(ResultSet row) throws SQLException {
+    return new OwnReaction(
+        row.getLong(1), row.getString(2), new UserId(row.getLong(3)), row.getBoolean(4));
+  }
+
+  private static List<Message> reacted(List<Message> messages) {
+    return messages.stream().filter(m -> !m.revision().reactions().isEmpty()).toList();
   }
 
   private record Place(long room, long seq) {}
 
   @Override
   public List<Message> seenBy(UserId reader, List<Message> messages) {
-    List<Message> reacted =
-        messages.stream().filter(m -> !m.revision().reactions().isEmpty()).toList();
+    List<Message> reacted = reacted(messages);
     if (reacted.isEmpty()) {
       return messages;
     }
