@@ -21,6 +21,9 @@ JOIN users u ON u.user_id = b.user_id AND NOT u.deactivated
 ORDER BY u.username_key
 
 -- name: change_bot
+-- Servers look at standings for who has other rights than they came with.
+WITH noted AS (UPDATE users SET standing_at = clock_timestamp() WHERE user_id = :user_id
+  AND EXISTS (SELECT FROM bots WHERE user_id = :user_id AND rights <> :rights::text[]))
 UPDATE bots SET url = :url, secret = :secret, rights = :rights::text[], commands = :commands::jsonb WHERE user_id = :user_id
 
 -- name: set_program

@@ -41,10 +41,12 @@ WITH codes_gone AS (DELETE FROM codes WHERE user_id = :user_id),
 DELETE FROM push_devices WHERE user_id = :user_id
 
 -- name: standings_since
-SELECT user_id, deactivated, is_admin, standing_at FROM users WHERE standing_at >= :time
+SELECT u.user_id, u.deactivated, u.is_admin, b.rights, u.standing_at
+FROM users u LEFT JOIN bots b ON b.user_id = u.user_id WHERE u.standing_at >= :time
 
 -- name: standing_of_user
-SELECT user_id, deactivated, is_admin, coalesce(standing_at, created_at) FROM users WHERE user_id = :user_id
+SELECT u.user_id, u.deactivated, u.is_admin, b.rights, coalesce(u.standing_at, u.created_at)
+FROM users u LEFT JOIN bots b ON b.user_id = u.user_id WHERE u.user_id = :user_id
 
 -- name: lock_user
 SELECT former FROM users WHERE user_id = :user_id FOR UPDATE

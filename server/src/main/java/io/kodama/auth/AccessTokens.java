@@ -138,6 +138,12 @@ public final class AccessTokens {
     return revocations.has(signInId) || (standing != null && standing.deactivated());
   }
 
+  /** Whether a user still has a right that they came with; a bot's can be taken away. Cheap. */
+  public boolean keeps(UserId user, Right right) {
+    Standing standing = revocations.standing(user);
+    return standing == null || standing.rights().contains(right);
+  }
+
   /** For who is on the way in; signed with the same keys. */
   public Tickets tickets(TokenStore store) {
     return new Tickets(keys, store, clock);

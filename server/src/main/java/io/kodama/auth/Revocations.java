@@ -21,10 +21,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Where access tokens say something that is not true any more: their sign-in was revoked, their
- * user was deactivated, became administrator or is none now. Tokens are believed without any store
- * being asked; so that such a change holds for them too, everywhere and within a second, each
- * process looks for new ones twice a second. While the store is away none are found, and a token
- * lasts until it expires.
+ * user was deactivated, became administrator or is none now, or a bot has other rights. Tokens are
+ * believed without any store being asked; so that such a change holds for them too, everywhere and
+ * within a second, each process looks for new ones twice a second. While the store is away none are
+ * found, and a token lasts until it expires.
  *
  * <p>Thread-safe; only {@link #start} makes a thread, a virtual one.
  */

@@ -194,7 +194,7 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
     switch (frame) {
       case ClientFrame.Send _ when leave == Leave.WHEN_ANSWERED ->
           refuse(frame, ErrorCode.BUSY, "the server is restarting", Duration.ofMillis(1));
-      case ClientFrame.Send _ when !identity.writes() ->
+      case ClientFrame.Send _ when !handlers.joiner().mayWrite(identity) ->
           refuse(frame, ErrorCode.BAD_REQUEST, "this bot may only read", null);
       case ClientFrame.Send send -> handlers.sender().send(this, identity, send);
       case ClientFrame.Question question -> historyQueue().add(question);
@@ -204,6 +204,8 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
       case ClientFrame.Typing typing -> handlers.signals().typing(this, identity, typing);
       case ClientFrame.WatchPresence watched -> watch(watched);
       case ClientFrame.Watch watched -> live().watch(watched);
+      case ClientFrame.Event _ when !handlers.joiner().mayWrite(identity) ->
+          refuse(frame, ErrorCode.NOT_ALLOWED, "this bot may only read", null);
       case ClientFrame.Event event -> live().publish(event);
       case ClientFrame.Ping _ -> send(ServerFrames.pong(handlers.clock().instant()));
       case ClientFrame.Hello hello -> handlers.joiner().renew(this, identity, hello);

@@ -53,7 +53,7 @@ sealed interface ConnectionState {
    *
    * @param signInId what the token came of; 0 for none
    * @param expiresAt when the token ends
-   * @param writes whether it may send messages: a bot may have no right to
+   * @param writes whether it might send messages when it came: a bot may have no right to
    */
   record Identity(Session session, long signInId, Instant expiresAt, boolean writes) {
 

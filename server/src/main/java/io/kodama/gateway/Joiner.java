@@ -133,7 +133,13 @@ final class Joiner {
   /** Event loop: whether a token is no longer good at that time. */
   boolean isOver(Identity identity, Instant time) {
     return !time.isBefore(identity.expiresAt())
-        || tokens.isRevoked(identity.userId(), identity.signInId());
+        || tokens.isRevoked(identity.userId(), identity.signInId())
+        || !tokens.keeps(identity.userId(), Right.READ);
+  }
+
+  /** Event loop: whether it may send messages and events, as a bot may not that only reads. */
+  boolean mayWrite(Identity identity) {
+    return identity.writes() && tokens.keeps(identity.userId(), Right.WRITE);
   }
 
   /** Event loop: the connection is gone. */

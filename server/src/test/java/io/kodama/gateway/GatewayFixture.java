@@ -1,6 +1,7 @@
 package io.kodama.gateway;
 
 import io.kodama.auth.AccessTokens;
+import io.kodama.auth.Bots;
 import io.kodama.auth.Revocations;
 import io.kodama.auth.SigningKeys;
 import io.kodama.balance.memory.OnlyWorker;
@@ -30,6 +31,7 @@ import io.kodama.store.TokenHash;
 import io.kodama.store.TokenStore.NewSignIn;
 import io.kodama.store.UserStore.NewUser;
 import io.kodama.store.UserStore.User;
+import io.kodama.store.postgres.PostgresBotStore;
 import io.kodama.store.postgres.PostgresChangeStore;
 import io.kodama.store.postgres.PostgresDatabase;
 import io.kodama.store.postgres.PostgresMessageStore;
@@ -86,7 +88,9 @@ final class GatewayFixture implements AutoCloseable {
   private final PostgresTokenStore signIns = new PostgresTokenStore(database);
   private final Revocations revocations =
       new Revocations(Duration.ofHours(1), InstantSource.system());
-  final AccessTokens tokens = tokens();
+  final Bots bots =
+      new Bots(new PostgresBotStore(database), ids::incrementAndGet, InstantSource.system());
+  final AccessTokens tokens = tokens().with(bots);
   final Gateway gateway;
   final URI url;
   private final MemoryIngestLog ingest;

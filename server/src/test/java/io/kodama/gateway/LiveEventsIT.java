@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.auth.Bots;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.raw.RawConnection;
@@ -16,7 +17,10 @@ import io.kodama.message.RoomId;
 import io.kodama.message.RoomType;
 import io.kodama.message.UserId;
 import io.kodama.protocol.EventFrames;
+import io.kodama.store.Actor;
+import io.kodama.store.BotStore.Change;
 import io.kodama.store.RoomStore.NewRoom;
+import io.kodama.store.TokenStore.Right;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -186,6 +190,44 @@ class LiveEventsIT {
       soon().until(() -> seen(ann).contains("heart=1"));
       publish(ben, room, "\"name\":\"heart\",\"data\":2");
       sees(ben, "watchers=2", "not_found heart");
+    }
+  }
+
+  private static Change bot(Right... rights) {
+    return new Change(null, null, Set.of(rights), List.of());
+  }
+
+  @Test
+  void shouldHoldABotToTheRightsOfTheMoment() throws IOException {
+    Bots.Added deploy =
+        fixture
+            .bots
+            .add(
+                "deploy" + fixture.ids.incrementAndGet(),
+                "Deploy",
+                bot(Right.READ, Right.WRITE),
+                Actor.OPERATOR)
+            .orElseThrow();
+    UserId user = deploy.bot().userId();
+    RoomId room = fixture.group(List.of(user));
+    try (RawConnection bot = fixture.open()) {
+      bot.hello(deploy.token(), "program");
+      watch(bot, room);
+      publish(bot, room, "\"name\":\"step\",\"data\":1");
+      sees(bot, "watchers=1", "step=1");
+
+      fixture.bots.change(user, bot(Right.READ), Actor.OPERATOR);
+      soon()
+          .until(
+              () -> {
+                publish(bot, room, "\"name\":\"step\",\"data\":2");
+                return seen(bot).contains("not_allowed step");
+              });
+      bot.send(GatewayFixture.send(room, "done"));
+      soon().until(() -> seen(bot).contains("bad_request "));
+
+      fixture.bots.change(user, bot(Right.WRITE), Actor.OPERATOR);
+      soon().until(bot::isClosed);
     }
   }
 

@@ -97,7 +97,11 @@ final class Rows {
 
   static Standing standing(ResultSet row) throws SQLException {
     return new Standing(
-        new UserId(row.getLong(1)), row.getBoolean(2), row.getBoolean(3), instant(row, 4));
+        new UserId(row.getLong(1)),
+        row.getBoolean(2),
+        row.getBoolean(3),
+        PostgresTokenStore.rights(row.getArray(4)),
+        instant(row, 5));
   }
 
   static Role role(String word) {
