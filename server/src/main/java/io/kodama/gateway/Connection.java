@@ -7,6 +7,7 @@ import io.kodama.gateway.ConnectionState.Joining;
 import io.kodama.gateway.ConnectionState.Open;
 import io.kodama.gateway.live.LiveSession;
 import io.kodama.gateway.live.Outlet;
+import io.kodama.gateway.socket.SocketWriter;
 import io.kodama.gateway.socket.WebSocketFrames;
 import io.kodama.gateway.socket.WriteQueue;
 import io.kodama.intake.Line;
@@ -65,6 +66,7 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
 
   private final long id;
   private final Channel channel;
+  private final SocketWriter writer;
   private final LoopShard shard;
   private final Handlers handlers;
   private final WriteQueue writeQueue;
@@ -95,6 +97,7 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
   Connection(long id, Channel channel, LoopShard shard, Handlers handlers) {
     this.id = id;
     this.channel = channel;
+    this.writer = new SocketWriter(channel);
     this.shard = shard;
     this.handlers = handlers;
     this.writeQueue = new WriteQueue(handlers.config().outboxBytes());
@@ -155,8 +158,8 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
 
   /** A pong may be left out when an earlier one still waits (RFC 6455, 5.5.3). */
   private void pong(ByteBuf payload) {
-    if (channel.isWritable()) {
-      channel.writeAndFlush(WebSocketFrames.pong(channel.alloc(), payload), channel.voidPromise());
+    if (writer.isWritable()) {
+      writer.writeAndFlush(WebSocketFrames.pong(channel.alloc(), payload));
     }
   }
 
@@ -247,6 +250,11 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
   @Override
   public Channel channel() {
     return channel;
+  }
+
+  @Override
+  public SocketWriter writer() {
+    return writer;
   }
 
   @Override
@@ -423,10 +431,10 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
    * @return false when something is to be written before it: then it goes through the queue
    */
   boolean write(ByteBuf frame) {
-    if (unflushed || !writeQueue.isEmpty() || !(state instanceof Open) || !channel.isWritable()) {
+    if (unflushed || !writeQueue.isEmpty() || !(state instanceof Open) || !writer.isWritable()) {
       return false;
     }
-    channel.write(frame.retainedDuplicate(), channel.voidPromise());
+    writer.write(frame.retain());
     wrote = true;
     unflushed = true;
     shard.flushSoon(this);
@@ -439,7 +447,7 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
     boolean wroteBefore = wrote;
     wrote = false;
     if (writeWaiting() || wroteBefore) {
-      channel.flush();
+      writer.flush();
       if (backpressure.isHolding()) {
         silence.broken(); // it is not heard, but it takes what it is sent
         regulate();
@@ -461,8 +469,8 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
 
   private boolean writeWaiting() {
     boolean written = false;
-    while (!writeQueue.isEmpty() && channel.isWritable()) {
-      channel.write(writeQueue.next(channel.alloc()), channel.voidPromise());
+    while (!writeQueue.isEmpty() && writer.isWritable()) {
+      writer.write(writeQueue.next(channel.alloc()));
       written = true;
     }
     return written;
@@ -475,7 +483,7 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
 
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext context) {
-    if (channel.isWritable()) {
+    if (writer.isWritable()) {
       flush();
     }
   }
@@ -514,8 +522,8 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
     switch (silence.tick()) {
       case NOTHING -> {}
       case PING -> {
-        if (channel.isWritable()) {
-          channel.writeAndFlush(WebSocketFrames.ping(channel.alloc()), channel.voidPromise());
+        if (writer.isWritable()) {
+          writer.writeAndFlush(WebSocketFrames.ping(channel.alloc()));
         }
       }
       case CLOSE -> close(CloseCode.NO_HEARTBEAT);
@@ -578,8 +586,8 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
     }
     writeQueue.clear();
     depart(slow ? CLOSING_SLOWLY : CLOSING);
-    channel
-        .writeAndFlush(WebSocketFrames.close(channel.alloc(), code))
+    writer
+        .end(WebSocketFrames.close(channel.alloc(), code))
         .addListener(
             (ChannelFutureListener)
                 written -> {

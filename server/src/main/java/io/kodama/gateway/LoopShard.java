@@ -28,11 +28,17 @@ final class LoopShard {
   /** How often connections look at the time; a loop that stood still does not make up for it. */
   static final Duration TICK = Duration.ofSeconds(1);
 
-  /** So writing takes an eighth of a busy loop's time at most. */
+  /** So writing takes an eighth of a busy loop's time, unless frames would wait too long. */
   private static final int PAUSES = 7;
 
   private static final long SHORTEST_PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
   private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
+
+  /**
+   * More than it takes to write to a socket. What writing took beyond that, the thread was not
+   * running, as others had the processor: no reason to wait with the next message as well.
+   */
+  private static final long MOST_FOR_A_SOCKET_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
 
   private final EventLoop loop;
   private final InstantSource clock;
@@ -239,12 +245,20 @@ final class LoopShard {
   private void flush() {
     flushScheduled = false;
     long began = System.nanoTime();
+    // The list may grow meanwhile: a connection that has room again answers what waited for it.
     for (int i = 0; i < unflushed.size(); i++) {
       unflushed.get(i).flush();
     }
+    int sockets = unflushed.size();
     unflushed.clear();
     long ended = System.nanoTime();
-    nextFlushNanos = ended + Math.min(PAUSES * (ended - began), LONGEST_PAUSE_NANOS);
+    nextFlushNanos = ended + pauseNanos(ended - began, sockets);
+  }
+
+  /** How long writes gather after some that took so long, during which they gathered too. */
+  static long pauseNanos(long tookNanos, int sockets) {
+    long writing = Math.min(tookNanos, sockets * MOST_FOR_A_SOCKET_NANOS);
+    return Math.clamp(LONGEST_PAUSE_NANOS - writing, 0, PAUSES * writing);
   }
 
   private void tick() {

@@ -209,11 +209,12 @@ public final class Metrics implements AutoCloseable {
     frame.record(drafts);
   }
 
-  /** Messages put into outboxes, counted once for each connection that gets them. */
+  /** Live events written, counted once for each connection that gets them. */
   public void eventsDelivered(long copies) {
     eventsDelivered.increment((double) copies);
   }
 
+  /** Messages put into outboxes, counted once for each connection that gets them. */
   public void delivered(long copies) {
     delivered.increment((double) copies);
   }

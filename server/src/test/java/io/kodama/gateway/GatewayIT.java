@@ -625,6 +625,29 @@ class GatewayIT {
     }
   }
 
+  /** The refusal waits until the page has left, and so is queued while queues are written. */
+  @Test
+  void shouldGoOnWritingAfterARefusalThatWaitedBehindALargePage() throws IOException {
+    UserId alice = fixture.user();
+    RoomId room = fixture.group(List.of(alice));
+    try (RawConnection connection = fixture.connect(alice)) {
+      for (int i = 0; i < 10; i++) {
+        connection.send(send(room, "木".repeat(4000)));
+        connection.await(ServerFrame.Ack.class, SOON);
+      }
+      for (int i = 0; i < 5; i++) {
+        connection.send(new ClientFrame.Sync(room.toString(), 0, 200));
+        connection.send(new ClientFrame.Sync("999999999", 0, 200));
+      }
+      for (int i = 0; i < 5; i++) {
+        connection.await(ServerFrame.SyncPage.class, SOON);
+        assertRefused(connection, ErrorCode.NOT_MEMBER);
+      }
+      connection.send(new ClientFrame.Ping());
+      connection.await(ServerFrame.Pong.class, SOON);
+    }
+  }
+
   @Test
   void shouldCloseWhoReadsTooSlowlyAndServeTheOthers() throws IOException {
     List<UserId> users = fixture.users(2);

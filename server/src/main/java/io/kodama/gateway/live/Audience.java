@@ -59,13 +59,22 @@ final class Audience {
       }
     }
     place.leave();
+    if (places.isEmpty()) {
+      heard.clear();
+      heardBytes = 0;
+      held.clear();
+    }
   }
 
   boolean hasNews() {
     return !heard.isEmpty() || !held.isEmpty();
   }
 
+  /** Who comes later is told how the room stands, and nothing that is older. */
   void hear(LiveEvent event) {
+    if (places.isEmpty()) {
+      return;
+    }
     heard.add(event);
     heardBytes += event.frame().length;
     if (heardBytes > MAX_HEARD_BYTES) {

@@ -20,7 +20,14 @@ import java.util.function.LongConsumer;
  */
 final class LiveLoop {
 
-  private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+  private static final long SLICE_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
+
+  /**
+   * A loop runs tasks, and those that they give it, for up to a second before it looks at its
+   * sockets and timers. One with a delay, however short, comes after that look.
+   */
+  private static final long NEXT_TURN_NANOS = 1;
+
   private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /** Rooms without a budget are not looked at all the time. */
@@ -112,7 +119,7 @@ final class LiveLoop {
         now = System.nanoTime();
         if (now - began > SLICE_NANOS) {
           roundNanos += now - began;
-          later(() -> flush(System.nanoTime()), 0);
+          later(() -> flush(System.nanoTime()), NEXT_TURN_NANOS);
           return;
         }
       }
@@ -120,11 +127,18 @@ final class LiveLoop {
     flushing.clear();
     now = System.nanoTime();
     roundNanos += now - began;
-    nextRoundNanos = now + Math.clamp(roundNanos, SHORTEST_PAUSE_NANOS, LONGEST_PAUSE_NANOS);
+    boolean hasMore = !withNews.isEmpty() || !unflushed.isEmpty();
+    nextRoundNanos = now + pauseNanos(roundNanos, hasMore);
     inRound = false;
-    if (!withNews.isEmpty() || !unflushed.isEmpty()) {
+    if (hasMore) {
       beginSoon();
     }
+  }
+
+  /** Where nothing came during a long round, as long a pause would gather nothing either. */
+  private static long pauseNanos(long tookNanos, boolean hasMore) {
+    long longest = hasMore ? LONGEST_PAUSE_NANOS : LONGEST_PAUSE_NANOS - tookNanos;
+    return Math.max(SHORTEST_PAUSE_NANOS, Math.min(tookNanos, longest));
   }
 
   private void later(Runnable task, long nanos) {

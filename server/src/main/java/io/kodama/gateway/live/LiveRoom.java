@@ -107,6 +107,9 @@ final class LiveRoom {
   }
 
   synchronized void hear(LiveEvent event) {
+    if (!known) {
+      return; // how it stands has it too, or comes after it
+    }
     kept.apply(event, System.nanoTime());
     audiences.forEach(
         (loop, audience) ->
@@ -120,6 +123,8 @@ final class LiveRoom {
   /** The room stands so; who is here is told what is new to them. */
   synchronized void stand(List<LiveEvent> state, int watchersElsewhere, Instant now) {
     elsewhere = watchersElsewhere;
+    boolean isFirst = !known;
+    known = true;
     Map<LiveEvent.Key, LiveEvent> before = new LinkedHashMap<>();
     kept.list(System.nanoTime()).forEach(event -> before.put(event.key(), event));
     List<LiveEvent> news = new ArrayList<>();
@@ -131,8 +136,7 @@ final class LiveRoom {
     }
     before.values().forEach(gone -> hear(EventFrames.gone(gone, null, now)));
     news.forEach(this::hear);
-    if (!known) {
-      known = true;
+    if (isFirst) {
       tellWatchers();
     }
   }

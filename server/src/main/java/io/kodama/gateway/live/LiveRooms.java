@@ -7,6 +7,7 @@ import io.kodama.message.RoomId;
 import io.kodama.runtime.PeriodicTask;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +30,8 @@ final class LiveRooms implements LiveBus.Receiver, AutoCloseable {
   /** Held while the bus learns which rooms are wanted, so that the last word is the right one. */
   private final ReentrantLock wanting = new ReentrantLock();
 
-  private final Set<RoomId> wanted = ConcurrentHashMap.newKeySet();
+  /** Those that the bus was told of. One that came in the place of another is told of anew. */
+  private final Map<RoomId, LiveRoom> wanted = new HashMap<>();
 
   /** Rooms whose watchers have changed since they were counted. */
   private final Set<RoomId> uncounted = ConcurrentHashMap.newKeySet();
@@ -85,10 +87,10 @@ final class LiveRooms implements LiveBus.Receiver, AutoCloseable {
     try {
       LiveRoom room = rooms.get(roomId);
       if (room == null) {
-        if (wanted.remove(roomId)) {
+        if (wanted.remove(roomId) != null) {
           bus.unwatch(roomId);
         }
-      } else if (wanted.add(roomId)) {
+      } else if (wanted.put(roomId, room) != room) {
         bus.watch(roomId, room.watchersHere());
       }
     } finally {

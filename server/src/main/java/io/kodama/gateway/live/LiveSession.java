@@ -32,6 +32,9 @@ public final class LiveSession {
   /** Events that wait until it is known whether they may be published. */
   private static final int MAX_WAITING = 500;
 
+  /** Rooms of which it is known whether events may be published there. */
+  private static final int MAX_RIGHTS = 1_000;
+
   private final Outlet outlet;
   private final LiveEvents events;
   private final LiveLoop loop;
@@ -187,13 +190,20 @@ public final class LiveSession {
         }
         answer = known;
       } else {
-        rights.put(room, answer);
+        remember(room, answer);
       }
       waiting.remove();
       pass(event, room, answer).ifPresent(passed::add);
       answer = null;
     }
     publish(passed);
+  }
+
+  private void remember(RoomId room, Answer answer) {
+    if (rights.size() == MAX_RIGHTS) {
+      rights.clear(); // they are asked for again
+    }
+    rights.put(room, answer);
   }
 
   private void proceedWith(@Nullable Answer answer) {

@@ -1,5 +1,6 @@
 package io.kodama.gateway.live;
 
+import io.kodama.gateway.socket.SocketWriter;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.protocol.ClientFrame;
@@ -11,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 /** A connection, as live events need it. On its event loop. */
 public interface Outlet {
 
+  /** Not to be written to: {@link #writer} is for that. */
   Channel channel();
+
+  SocketWriter writer();
 
   /** Whether it is open and nothing waits to be written to it but events. */
   boolean isFree();

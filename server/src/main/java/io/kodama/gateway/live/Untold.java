@@ -70,6 +70,14 @@ final class Untold {
     return before == null ? event : event.with(EventFrames.missed(event.frame(), before));
   }
 
+  /** Drops all that waits. */
+  void clear() {
+    waiting.clear();
+    passing.clear();
+    missed.clear();
+    passingBytes = 0;
+  }
+
   /** Drops what waits of a room. */
   void forget(RoomId room) {
     missed.remove(room);

@@ -1,11 +1,11 @@
 package io.kodama.gateway.live;
 
+import io.kodama.gateway.socket.SocketWriter;
 import io.kodama.gateway.socket.WebSocketFrames;
 import io.kodama.live.LiveEvent;
 import io.kodama.message.RoomId;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.channel.Channel;
 import io.netty.channel.epoll.EpollChannelOption;
 import java.util.List;
 
@@ -25,25 +25,25 @@ final class Viewer {
   private static final long UNSENT_BYTES = 16 * 1024;
 
   private final Outlet outlet;
-  private final Channel channel;
+  private final SocketWriter writer;
   private final LiveLoop loop;
   private final Untold untold;
   private boolean unflushed;
 
   Viewer(Outlet outlet, LiveLoop loop, int maxPassingBytes) {
     this.outlet = outlet;
-    this.channel = outlet.channel();
+    this.writer = outlet.writer();
     this.loop = loop;
     this.untold = new Untold(maxPassingBytes);
-    channel.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, UNSENT_BYTES);
+    outlet.channel().config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, UNSENT_BYTES);
   }
 
   /**
    * @param frames the events as they go to the socket; shared, stays the caller's
    */
   void tell(ByteBuf frames, List<LiveEvent> events) {
-    if (untold.isClear() && channel.isWritable() && outlet.isFree()) {
-      channel.write(frames.retainedDuplicate(), channel.voidPromise());
+    if (untold.isClear() && writer.isWritable() && outlet.isFree()) {
+      writer.write(frames.retain());
       flushSoon();
     } else {
       tell(events);
@@ -58,14 +58,14 @@ final class Viewer {
 
   /** Goes on with what waits, as far as the socket takes it. */
   void proceed() {
-    while (!untold.isEmpty() && channel.isWritable() && outlet.isFree()) {
-      ByteBuf frames = channel.alloc().ioBuffer(WRITE_BYTES / 4);
+    while (!untold.isEmpty() && writer.isWritable() && outlet.isFree()) {
+      ByteBuf frames = allocator().ioBuffer(WRITE_BYTES / 4);
       while (!untold.isEmpty() && frames.readableBytes() < WRITE_BYTES) {
         byte[] text = untold.next().frame();
         WebSocketFrames.writeTextHeader(frames, text.length);
         frames.writeBytes(text);
       }
-      channel.write(frames, channel.voidPromise());
+      writer.write(frames);
       flushSoon();
     }
   }
@@ -78,12 +78,12 @@ final class Viewer {
   }
 
   ByteBufAllocator allocator() {
-    return channel.alloc();
+    return outlet.channel().alloc();
   }
 
   void flush() {
     unflushed = false;
-    channel.flush();
+    writer.flush();
   }
 
   void forget(RoomId room) {

@@ -34,6 +34,9 @@ final class HeardRoom {
   /** Heard after the mark, while the answer is not there. */
   private final List<LiveEvent> held = new ArrayList<>();
 
+  /** The same of how many watch at other servers. */
+  private final Map<String, Integer> counted = new HashMap<>(2);
+
   /** Whether the receiver was told how the room stands. */
   private boolean stands;
 
@@ -78,6 +81,7 @@ final class HeardRoom {
       receiver.onEvents(List.copyOf(held)); // before all that is heard from now on
     }
     held.clear();
+    counted.clear();
     mark = newMark;
     askedNanos = System.nanoTime();
     marked = false;
@@ -95,8 +99,10 @@ final class HeardRoom {
       answer = kept;
       elsewhere.clear();
       counts.forEach(this::countElsewhere);
+      counted.forEach(this::countElsewhere);
       owners.clear();
       kept.forEach(this::noteOwner);
+      held.forEach(this::noteOwner);
       standIfKnown();
     }
   }
@@ -111,6 +117,9 @@ final class HeardRoom {
       }
       case Word.Count(String other, int there) -> {
         countElsewhere(other, there);
+        if (marked) {
+          counted.put(other, there);
+        }
         if (stands) {
           receiver.onWatchers(roomId, sum());
         }

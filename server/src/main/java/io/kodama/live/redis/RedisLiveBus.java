@@ -14,6 +14,7 @@ import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -65,6 +66,9 @@ public final class RedisLiveBus implements LiveBus {
   private static final Duration LEASE = Duration.ofSeconds(15);
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
+  /** What a beat writes; {@code live_keep.lua} writes something else where there is nothing. */
+  private static final byte[] HERE = "here".getBytes(StandardCharsets.US_ASCII);
+
   /** Of events that are told in one go. */
   private static final int MAX_BYTES = 256 * 1024;
 
@@ -113,7 +117,7 @@ public final class RedisLiveBus implements LiveBus {
           }
         });
     channels = connection;
-    beat();
+    sayHere().whenComplete(RedisLiveBus::note);
     beats = redis.every(BEAT, this::beat);
   }
 
@@ -283,12 +287,19 @@ public final class RedisLiveBus implements LiveBus {
         : "l" + event.name();
   }
 
-  /** Says that this server is there, and looks after rooms that lack an answer or a server. */
+  /**
+   * Says that this server is there, and looks after rooms that lack an answer or a server. When
+   * Redis does not know it from the last time, it has lost its memory, or this server stood still
+   * for longer than its lease: then every room may stand otherwise.
+   */
   private void beat() {
-    byte[] here = "1".getBytes(StandardCharsets.US_ASCII);
-    redis
-        .send(
-            commands -> commands.set(PREFIX + "server:" + server, here, SetArgs.Builder.ex(LEASE)))
+    sayHere()
+        .thenAccept(
+            before -> {
+              if (!Arrays.equals(before, HERE)) {
+                rooms.values().forEach(this::enter);
+              }
+            })
         .whenComplete(RedisLiveBus::note);
     List<RoomId> silent = new ArrayList<>();
     Set<String> others = new HashSet<>();
@@ -301,6 +312,12 @@ public final class RedisLiveBus implements LiveBus {
         });
     subscribe(silent);
     others.forEach(this::lookFor);
+  }
+
+  /** Completes with what the last beat said, if that is still known. */
+  private CompletableFuture<byte[]> sayHere() {
+    return redis.send(
+        commands -> commands.setGet(PREFIX + "server:" + server, HERE, SetArgs.Builder.ex(LEASE)));
   }
 
   private void lookFor(String other) {

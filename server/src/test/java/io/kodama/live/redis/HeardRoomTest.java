@@ -5,6 +5,8 @@ import static io.kodama.live.Events.event;
 import static io.kodama.live.Events.last;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.live.Events;
+import io.kodama.live.Keep;
 import io.kodama.live.LiveEvent;
 import io.kodama.live.Watching;
 import java.util.List;
@@ -56,5 +58,17 @@ class HeardRoomTest {
 
     assertThat(watching.heard())
         .containsExactly("state [] 0", "price=5", "price=6", "state [price=6] 0");
+  }
+
+  @Test
+  void shouldKnowTheOtherServersThatItHeardOfWhileAnAnswerWasOnItsWay() {
+    room.ask(2);
+    room.hear(new Word.Mark(2));
+    room.hear(new Word.Count("there", 3));
+    hear(Events.event(ROOM, "cursor", "1", Keep.HERE, "elsewhere:1"));
+    answer(2);
+
+    assertThat(watching.heard()).endsWith("watchers 3", "state [] 3", "cursor=1");
+    assertThat(room.others()).containsExactlyInAnyOrder("there", "elsewhere");
   }
 }

@@ -97,9 +97,23 @@ class RedisLiveBusIT extends LiveBusContractTest {
     soon().until(() -> watching.heard().size() == 1);
     server.kill();
     server.start();
-    within(Duration.ofSeconds(20)).until(() -> watching.heard().size() == 2);
+    within(Duration.ofSeconds(20)).until(() -> watching.heard().size() >= 2);
     bus.publish(List.of(last("price", "1")));
     soon().until(() -> watching.heard().contains("price=1"));
+  }
+
+  @Test
+  void shouldSayAnewHowARoomStandsWhenRedisWasEmptied() {
+    Watching watching = new Watching();
+    bus.open(watching);
+    bus.watch(ROOM, 1);
+    soon().until(() -> watching.heard().size() == 1);
+    bus.publish(List.of(last("price", "1")));
+    soon().until(() -> watching.heard().contains("price=1"));
+    admin.send(commands -> commands.flushall()).join();
+    // Set by the other server, so that this one finds that it is there, and more than it knew.
+    other.publish(List.of(last("other", "2"))).toCompletableFuture().join();
+    within(Duration.ofSeconds(20)).until(() -> watching.heard().contains("state [other=2] 0"));
   }
 
   @Test

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.gateway.socket;
+
+import org.jspecify.annotations.NullMarked;
