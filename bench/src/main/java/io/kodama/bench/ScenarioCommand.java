@@ -78,7 +78,8 @@ final class ScenarioCommand implements Callable<Integer> {
 
   @Option(
       names = "--threads",
-      description = "Event loops of the generator; default: half the cores.")
+      description =
+          "Event loops of the generator; default: half the cores, all for fanout and events.")
   private @Nullable Integer threads;
 
   @Option(
@@ -146,7 +147,7 @@ final class ScenarioCommand implements Callable<Integer> {
         optional("--warm-up", warmUp, 0),
         optional("--messages", messages, 1),
         size,
-        loops == null ? Math.max(1, Runtime.getRuntime().availableProcessors() / 2) : loops,
+        loops == null ? scenario.threads(Runtime.getRuntime().availableProcessors()) : loops,
         optional("--processes", processes, 1));
   }
 

@@ -116,6 +116,16 @@ class BenchIT {
   }
 
   @Test
+  void shouldCountEveryLiveEventOfEveryServer() throws Exception {
+    Result result = run("events", "--users", "20", "--seconds", "1", "--warm-up", "0");
+
+    List<List<String>> rows = result.tables().getFirst().rows();
+    assertThat(rows).map(List::getFirst).contains("Kodama", "a bare loop");
+    assertThat(rows).allSatisfy(row -> assertThat(row.subList(1, 5)).doesNotContain("0", ""));
+    assertThat(rows.getLast().getLast()).as("lost by the bare loop").isEqualTo("0");
+  }
+
+  @Test
   void shouldLiveADayInSmall() throws Exception {
     Result result = run("soak", "--users", "30", "--seconds", "2");
 

@@ -33,9 +33,11 @@ final class BenchRun {
     arguments.addAll(target);
     arguments.addAll(List.of(flags));
     StringWriter text = new StringWriter();
-    CommandLine line = Main.commandLine().setOut(new PrintWriter(text));
+    StringWriter errors = new StringWriter();
+    CommandLine line =
+        Main.commandLine().setOut(new PrintWriter(text)).setErr(new PrintWriter(errors));
     int status = line.execute(arguments.toArray(String[]::new));
-    assertThat(out).as(text.toString()).exists();
+    assertThat(out).as("%s%s", text, errors).exists();
     Result result = Result.read(out);
     assertThat(result.reconciliation().problems()).isEmpty();
     assertThat(status).as(text.toString()).isZero();

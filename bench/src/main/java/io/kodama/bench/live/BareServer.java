@@ -2,6 +2,7 @@ package io.kodama.bench.live;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
@@ -16,19 +17,46 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
- * What the machine can do at best: a loop that writes the bytes it is sent to every socket, and
- * knows no rooms, no people and no slow readers. A process of its own.
+ * What the sockets of this machine allow: for each event that it is sent it writes as many bytes to
+ * as many sockets as a room has watchers, all that a socket is owed in one write. It knows no
+ * people and no slow readers, and encodes nothing. A process of its own.
  */
 public final class BareServer {
 
-  private static final Map<EventLoop, List<Channel>> SOCKETS = new ConcurrentHashMap<>();
+  private static final int MASKED_FRAME_BYTES = 6 + LiveClient.DATA_BYTES;
+  private static final int FRAME_BYTES = 2 + LiveClient.DATA_BYTES;
+  private static final int FRAMES_AT_ONCE = 1_000;
+  private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  private BareServer() {}
+  private final ByteBuf frames = Unpooled.directBuffer(FRAMES_AT_ONCE * FRAME_BYTES);
+  private final Map<EventLoop, Writer> writers = new ConcurrentHashMap<>();
+  private final AtomicInteger connected = new AtomicInteger();
+  private final int watchers;
 
-  /** Listens on the port given as the one argument, until it is ended. */
+  /** Events, by the number of a socket. */
+  private final AtomicIntegerArray owed;
+
+  private BareServer(int clients, int watchers) {
+    this.watchers = watchers;
+    this.owed = new AtomicIntegerArray(clients);
+    for (int i = 0; i < FRAMES_AT_ONCE; i++) {
+      frames.writeByte(0x82).writeByte(LiveClient.DATA_BYTES).writeZero(LiveClient.DATA_BYTES);
+    }
+  }
+
+  /** Arguments: port, clients, watchers of a room. Listens until it is ended. */
   public static void main(String[] args) throws InterruptedException {
+    new BareServer(Integer.parseInt(args[1]), Integer.parseInt(args[2]))
+        .listen(Integer.parseInt(args[0]));
+  }
+
+  private void listen(int port) throws InterruptedException {
     EventLoopGroup loops =
         new MultiThreadIoEventLoopGroup(
             Runtime.getRuntime().availableProcessors(), EpollIoHandler.newFactory());
@@ -42,57 +70,81 @@ public final class BareServer {
                 channel.pipeline().addLast(new Socket());
               }
             })
-        .bind("127.0.0.1", Integer.parseInt(args[0]))
+        .bind("127.0.0.1", port)
         .sync()
         .channel()
         .closeFuture()
         .sync();
   }
 
-  private static final class Socket extends ByteToMessageDecoder {
+  private record Watcher(int number, Channel channel) {}
 
-    private boolean upgraded;
+  /** Writes to the sockets of one event loop, on that loop. */
+  private final class Writer implements Runnable {
+
+    private final List<Watcher> sockets = new ArrayList<>();
+    private final AtomicBoolean isCalled = new AtomicBoolean();
+
+    /** In a flood events gather between two turns, as they do in Kodama. */
+    private long nextNanos = System.nanoTime();
+
+    void inTime(EventLoop loop) {
+      loop.schedule(this, nextNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public void run() {
+      isCalled.set(false);
+      long began = System.nanoTime();
+      boolean isFlood = false;
+      for (Watcher socket : sockets) {
+        for (int due = owed.getAndSet(socket.number(), 0); due > 0; due -= FRAMES_AT_ONCE) {
+          ByteBuf bytes = frames.retainedSlice(0, Math.min(due, FRAMES_AT_ONCE) * FRAME_BYTES);
+          socket.channel().writeAndFlush(bytes, socket.channel().voidPromise());
+          isFlood |= due > 1;
+        }
+      }
+      long ended = System.nanoTime();
+      nextNanos = isFlood ? ended + Math.min(ended - began, LONGEST_PAUSE_NANOS) : ended;
+    }
+  }
+
+  private final class Socket extends ByteToMessageDecoder {
+
+    private int number = -1;
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-      if (!upgraded) {
-        if (in.indexOf(in.readerIndex(), in.writerIndex(), (byte) '\n') < 0) {
-          return;
-        }
+      if (number >= 0) {
+        int events = in.readableBytes() / MASKED_FRAME_BYTES;
+        in.skipBytes(events * MASKED_FRAME_BYTES);
+        publish(events);
+      } else if (in.bytesBefore((byte) '\n') >= 0) {
         in.skipBytes(in.readableBytes());
-        upgraded = true;
-        String answer = "HTTP/1.1 101 Switching Protocols\r\n\r\n";
-        context.writeAndFlush(
-            context.alloc().buffer().writeBytes(answer.getBytes(StandardCharsets.US_ASCII)));
-        SOCKETS
-            .computeIfAbsent(context.channel().eventLoop(), loop -> new ArrayList<>())
-            .add(context.channel());
-        return;
+        upgrade(context.channel());
       }
-      // Each event comes as a masked frame of the same length: the head of one and all bodies.
-      int frame = 6 + LiveClient.DATA_BYTES;
-      int events = in.readableBytes() / frame;
-      if (events == 0) {
-        return;
+    }
+
+    private void upgrade(Channel channel) {
+      number = connected.getAndIncrement();
+      writers
+          .computeIfAbsent(channel.eventLoop(), _ -> new Writer())
+          .sockets
+          .add(new Watcher(number, channel));
+      String answer = "HTTP/1.1 101 Switching Protocols\r\n\r\n";
+      channel.writeAndFlush(Unpooled.copiedBuffer(answer, StandardCharsets.US_ASCII));
+    }
+
+    private void publish(int events) {
+      for (int i = 0; i < watchers; i++) {
+        owed.addAndGet((number + i) % owed.length(), events);
       }
-      ByteBuf bytes = context.alloc().directBuffer(events * (2 + LiveClient.DATA_BYTES));
-      for (int i = 0; i < events; i++) {
-        bytes.writeByte(0x82).writeByte(LiveClient.DATA_BYTES);
-        bytes.writeBytes(in, in.readerIndex() + 6, LiveClient.DATA_BYTES);
-        in.skipBytes(frame);
-      }
-      SOCKETS.forEach(
-          (loop, sockets) -> {
-            ByteBuf shared = bytes.retainedDuplicate();
-            loop.execute(
-                () -> {
-                  for (Channel socket : sockets) {
-                    socket.writeAndFlush(shared.retainedDuplicate(), socket.voidPromise());
-                  }
-                  shared.release();
-                });
+      writers.forEach(
+          (loop, writer) -> {
+            if (writer.isCalled.compareAndSet(false, true)) {
+              loop.execute(() -> writer.inTime(loop));
+            }
           });
-      bytes.release();
     }
   }
 }

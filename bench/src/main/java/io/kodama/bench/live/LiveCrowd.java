@@ -120,7 +120,8 @@ public final class LiveCrowd implements AutoCloseable {
   }
 
   /**
-   * Publishes into all rooms in turn, each client in its own, as fast as events arrive.
+   * Publishes into all rooms in turn, each client in its own, as fast as events arrive. The time
+   * counts until the last has arrived.
    *
    * @param window events that may be on their way
    * @param perSecond events at most
@@ -149,8 +150,8 @@ public final class LiveCrowd implements AutoCloseable {
       }
       now = System.nanoTime();
     }
-    double rate = (heard() - before) / ((now - start) / 1e9);
     await(before + sent * watchers);
+    double rate = (heard() - before) / ((System.nanoTime() - start) / 1e9);
     return new Flood(rate, before + sent * watchers - heard());
   }
 

@@ -66,7 +66,6 @@ final class MqttWords implements Words {
 
   @Override
   public void hear(LiveClient client, ByteBuf in) {
-    int events = 0;
     while (in.readableBytes() >= 2) {
       int start = in.readerIndex();
       int length = 0;
@@ -86,13 +85,10 @@ final class MqttWords implements Words {
       int type = in.getUnsignedByte(start) & 0xF0;
       in.skipBytes(header + length);
       if (type == PUBLISH) {
-        events++;
+        client.heardEvents(1);
       } else if (type == SUBACK) {
         client.isReady();
       }
-    }
-    if (events > 0) {
-      client.heardEvents(events);
     }
   }
 

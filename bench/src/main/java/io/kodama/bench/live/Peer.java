@@ -67,11 +67,12 @@ public enum Peer {
    * Starts it with its own defaults but for the limit on connections.
    *
    * @param folder for its configuration and log
+   * @param shape of the crowd that will come
    */
-  public Running start(Path folder) throws IOException {
+  public Running start(Path folder, Crowds.Shape shape) throws IOException {
     int port = freePort();
     Process process =
-        new ProcessBuilder(command(folder, port))
+        new ProcessBuilder(command(folder, port, shape))
             .redirectErrorStream(true)
             .redirectOutput(folder.resolve(name().toLowerCase(Locale.ROOT) + ".log").toFile())
             .start();
@@ -87,7 +88,7 @@ public enum Peer {
     throw new IOException(title + " did not start; see its log in " + folder);
   }
 
-  private List<String> command(Path folder, int port) throws IOException {
+  private List<String> command(Path folder, int port, Crowds.Shape shape) throws IOException {
     Path config = folder.resolve(name().toLowerCase(Locale.ROOT) + ".conf");
     return switch (this) {
       case NATS -> {
@@ -122,7 +123,9 @@ public enum Peer {
               "-cp",
               System.getProperty("java.class.path"),
               BareServer.class.getName(),
-              String.valueOf(port));
+              String.valueOf(port),
+              String.valueOf(shape.clients()),
+              String.valueOf(shape.watchers()));
     };
   }
 

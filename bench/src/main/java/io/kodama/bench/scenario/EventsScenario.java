@@ -13,16 +13,15 @@ import io.kodama.bench.report.Numbers;
 import io.kodama.bench.report.Table;
 import io.kodama.bench.target.Workplace;
 import java.io.IOException;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Live events: one room that everybody watches, then as many rooms as clients with ten in each;
@@ -53,6 +52,12 @@ public final class EventsScenario implements Scenario {
           "small rooms: deliveries/s",
           "lost");
 
+  /** Reading a copy costs as much as writing it: with fewer loops the generator is measured. */
+  @Override
+  public int threads(int cores) {
+    return cores;
+  }
+
   @Override
   public Outcome run(Run run) {
     int users = run.options().users().orElse(USERS);
@@ -74,13 +79,10 @@ public final class EventsScenario implements Scenario {
       for (Peer peer : Peer.values()) {
         if (peer.isThere()) {
           run.say(peer.title());
-          Peer.Running server = place.add(peer.start(place.folder()));
           Measured found =
               new Measured(
-                  measure(run, one, seconds, () -> of(run, peer, server.server(), one)),
-                  peer == Peer.BARE
-                      ? null
-                      : measure(run, many, seconds, () -> of(run, peer, server.server(), many)));
+                  measure(run, one, seconds, peer, place),
+                  measure(run, many, seconds, peer, place));
           rows.add(found.row(peer.title()));
           figures.add(
               Figure.more(
@@ -88,7 +90,6 @@ public final class EventsScenario implements Scenario {
                   peer.title() + ", one room",
                   found.one().flood().deliveriesPerSecond(),
                   "/s"));
-          server.close();
         } else {
           run.say(peer.title() + " is not installed");
         }
@@ -96,7 +97,8 @@ public final class EventsScenario implements Scenario {
     } catch (IOException e) {
       throw new ScenarioFailure("another server could not be started: " + e.getMessage());
     }
-    double growth = beside(run, seconds, problems);
+    int watchers = Math.min(users, BESIDE_WATCHERS);
+    double growth = beside(run, Shape.one(watchers), seconds, problems);
     figures.add(Figure.less("beside", "p95 of messages longer by", growth, "ms"));
     return new Outcome(
         figures,
@@ -106,12 +108,12 @@ public final class EventsScenario implements Scenario {
         problems,
         List.of(
             "A flood publishes as fast as events arrive. Beside messages go %,.0f events/s to %,d clients."
-                .formatted(BESIDE_EVENTS, BESIDE_WATCHERS)));
+                .formatted(BESIDE_EVENTS, watchers)));
   }
 
   private record Found(double p50, double p99, Flood flood) {}
 
-  private record Measured(Found one, @Nullable Found many) {
+  private record Measured(Found one, Found many) {
 
     List<String> row(String name) {
       return List.of(
@@ -119,8 +121,8 @@ public final class EventsScenario implements Scenario {
           Numbers.text(one.p50()),
           Numbers.text(one.p99()),
           Numbers.text(one.flood().deliveriesPerSecond()),
-          many == null ? "" : Numbers.text(many.flood().deliveriesPerSecond()),
-          Numbers.text(one.flood().lost() + (many == null ? 0 : many.flood().lost())));
+          Numbers.text(many.flood().deliveriesPerSecond()),
+          Numbers.text(one.flood().lost() + many.flood().lost()));
     }
   }
 
@@ -128,9 +130,20 @@ public final class EventsScenario implements Scenario {
     LiveCrowd make();
   }
 
+  private static Found measure(Run run, Shape shape, int seconds, Peer peer, Workplace place)
+      throws IOException {
+    try (Peer.Running running = place.add(peer.start(place.folder(), shape))) {
+      return measure(
+          run,
+          shape,
+          seconds,
+          () -> Crowds.of(peer, run.options().threads(), running.server(), shape));
+    }
+  }
+
   private static Found measure(Run run, Shape shape, int seconds, Making making) {
     try (LiveCrowd crowd = making.make()) {
-      int window = shape.rooms() == 1 ? ONE_WINDOW : MANY_WINDOW;
+      int window = shape.rooms() == 1 ? ONE_WINDOW : Math.min(MANY_WINDOW, SMALL * shape.rooms());
       crowd.flood(window, Double.POSITIVE_INFINITY, run.warmUpSeconds(seconds) / 2.0);
       Flood flood = crowd.flood(window, Double.POSITIVE_INFINITY, seconds);
       Histogram last = shape.rooms() == 1 ? crowd.singles(SINGLES) : new Histogram(3);
@@ -165,22 +178,22 @@ public final class EventsScenario implements Scenario {
         .toList();
   }
 
-  private static LiveCrowd of(Run run, Peer peer, URI server, Shape shape) {
-    return Crowds.of(peer, run.options().threads(), server, shape);
-  }
-
   /** By how many milliseconds the p95 of messages grows while events go out. */
-  private static double beside(Run run, int seconds, List<String> problems) {
-    Shape shape = Shape.one(BESIDE_WATCHERS);
+  private static double beside(Run run, Shape shape, int seconds, List<String> problems) {
     try (LiveCrowd crowd = kodama(run, shape);
         ExecutorService other = Executors.newVirtualThreadPerTaskExecutor()) {
       run.populate(200, Population.Plan.pairs(200));
       run.connectAll();
+      IntFunction<CompletableFuture<Flood>> events =
+          time ->
+              CompletableFuture.supplyAsync(
+                  () -> crowd.flood(MANY_WINDOW, BESIDE_EVENTS, time), other);
+      // Both together: code that was compiled for one of them alone is compiled anew.
+      CompletableFuture<Flood> warming = events.apply(run.warmUpSeconds(seconds));
       run.warmUp(RATE, seconds);
+      warming.join();
       Step without = run.step(RATE, seconds);
-      CompletableFuture<Flood> flooding =
-          CompletableFuture.supplyAsync(
-              () -> crowd.flood(MANY_WINDOW, BESIDE_EVENTS, seconds), other);
+      CompletableFuture<Flood> flooding = events.apply(seconds);
       Step with = run.step(RATE, seconds);
       flooding.join();
       if (!without.settled() || !with.settled()) {

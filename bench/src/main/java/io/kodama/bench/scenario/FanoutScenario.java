@@ -20,13 +20,19 @@ import org.HdrHistogram.Histogram;
 public final class FanoutScenario implements Scenario {
 
   private static final int USERS = 10_000;
-  private static final int SINGLES = 20;
+  private static final int SINGLES = 100;
   private static final int WARM_UPS = 3;
 
   /** A room of this size is worth a second of warming up, unless told otherwise. */
   private static final int WARM_UP_USERS = 500;
 
   private static final int COPIES = 1_000_000;
+
+  /** Reading a copy costs as much as writing it: with fewer loops the generator is measured. */
+  @Override
+  public int threads(int cores) {
+    return cores;
+  }
 
   @Override
   public Outcome run(Run run) {

@@ -10,4 +10,9 @@ public interface Scenario {
    * @throws ScenarioFailure when it cannot be carried out
    */
   Outcome run(Run run);
+
+  /** Event loops of the generator, unless somebody says how many. */
+  default int threads(int cores) {
+    return Math.max(1, cores / 2);
+  }
 }

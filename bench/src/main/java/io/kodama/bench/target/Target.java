@@ -42,6 +42,7 @@ public final class Target implements AutoCloseable {
           "limits.connects-per-second", "1000000",
           "live.events-per-second", "1000000",
           "live.room-events-per-second", "1000000",
+          "live.copies-per-second", "100000000",
           "limits.connections", "1000000");
 
   /** Whoever interrupts a start may find parts that came up while the others were stopped. */
