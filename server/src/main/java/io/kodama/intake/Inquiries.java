@@ -32,7 +32,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>What is refused for a reason that needs the store, or that is newer than the message may be,
  * is refused only when it is no repeat: whoever did not hear that a message was accepted repeats
- * it, and is promised the ack.
+ * it, and is promised the ack. A repeat is known by what is stored: one that comes while the first
+ * still waits in the log may be refused, and the first becomes a message.
  */
 final class Inquiries {
 

@@ -5,6 +5,11 @@ import io.kodama.store.MessageStore;
 import io.kodama.store.StoreUnavailableException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
@@ -16,6 +21,12 @@ import java.util.function.LongSupplier;
 public final class StoredDelay implements Congestion {
 
   private static final Duration ALWAYS = Duration.ofDays(10_000);
+
+  /**
+   * A store that does not answer for so long is away. Whoever asks has a message to send: were they
+   * held up for longer, they would give up and repeat it.
+   */
+  private static final Duration PATIENCE = Duration.ofSeconds(1);
 
   private final QueueDelay delay;
   private final MessageStore messages;
@@ -52,11 +63,22 @@ public final class StoredDelay implements Congestion {
 
   private void ask() {
     List<MessageKey> late = delay.out(pace);
+    FutureTask<Set<MessageKey>> question = new FutureTask<>(() -> messages.stored(late));
+    Thread.ofVirtual().name("stored-delay").start(question);
     try {
-      messages.stored(late).forEach(delay::arrived);
+      question.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS).forEach(delay::arrived);
       isAway = false;
-    } catch (StoreUnavailableException e) {
+    } catch (ExecutionException e) {
+      if (!(e.getCause() instanceof StoreUnavailableException)) {
+        throw new IllegalStateException("nobody can say which messages are stored", e);
+      }
       isAway = true; // what was accepted waits for its return
+    } catch (TimeoutException e) {
+      isAway = true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      question.cancel(true);
     }
   }
 }
