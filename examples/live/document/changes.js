@@ -15,7 +15,8 @@ export const fromText = (text) => Uint8Array.from(atob(text), (one) => one.charC
 
 /** Keeps a document the same as the room has it, from where the document stands now. */
 export async function follow({ client, api, userId }, room, doc) {
-  const parts = new Map();
+  /** Long changes of which a part is still to come, by who says them. */
+  const unfinished = new Map();
   let start = 0;
 
   // Yjs takes changes in any order and more than once, so nothing has to be remembered of them.
@@ -25,10 +26,12 @@ export async function follow({ client, api, userId }, room, doc) {
     } else if (messageType === CHANGE) {
       const [place, text] = content.split(" ");
       const [part, of] = place.split("/");
-      const whole = (part === "1" ? "" : (parts.get(userId) ?? "")) + text;
-      parts.set(userId, whole);
-      if (part === of) {
-        for (const one of docs) Y.applyUpdate(one, fromText(whole), room);
+      const change = part === "1" ? { text: "" } : unfinished.get(userId);
+      unfinished.delete(userId);
+      if (change && part === of) {
+        for (const one of docs) Y.applyUpdate(one, fromText(change.text + text), room);
+      } else if (change) {
+        unfinished.set(userId, { text: change.text + text, seq });
       }
     }
     return seq;
@@ -60,12 +63,17 @@ export async function follow({ client, api, userId }, room, doc) {
 
   // What was written without a network, and from now on each change of this page.
   const own = Y.encodeStateAsUpdate(doc, Y.encodeStateVector(there));
-  if (own.length > 2) say(own);
+  if (!Y.snapshotContainsUpdate(Y.snapshot(there), own)) say(own);
   doc.on("update", (change, from) => from !== room && say(change));
 
   const late = waiting.filter((message) => message.seq > seq);
   waiting = undefined;
   late.forEach(heard);
+
+  /** Who began to read here would miss the first parts of a change. One that was given up long ago does not count. */
+  function isInChange(here) {
+    return [...unfinished.values()].some((change) => here - change.seq < MANY);
+  }
 
   async function heard(message) {
     take(message, doc);
@@ -74,7 +82,7 @@ export async function follow({ client, api, userId }, room, doc) {
       // Who opens the document finds it by the pin, and the old changes are read by nobody any more.
       for (const old of await api.changes.pins(room)) await api.changes.unpin(room, old.seq);
       await api.changes.pin(room, message.seq);
-    } else if (isOwn && message.seq - start > MANY) {
+    } else if (isOwn && message.seq - start > MANY && !isInChange(message.seq)) {
       start = message.seq;
       say(Y.encodeStateAsUpdate(doc));
       client.send(room, `${message.seq}`, { messageType: START, quiet: true });

@@ -16,17 +16,19 @@ show();
 content.observe(show);
 text.oninput = write;
 
-/** Yjs wants to know what was changed: all between what is the same at both ends. */
+/** Yjs wants to know what was changed: all between what is the same at both ends. Half an emoji it would spoil. */
 function write() {
-  const before = content.toString();
-  const after = text.value;
+  const before = [...content.toString()];
+  const after = [...text.value];
   let start = 0;
   while (start < before.length && before[start] === after[start]) start++;
   let end = 0;
   while (end < Math.min(before.length, after.length) - start && before.at(-1 - end) === after.at(-1 - end)) end++;
+  const at = before.slice(0, start).join("").length;
+  const between = (characters) => characters.slice(start, characters.length - end).join("");
   doc.transact(() => {
-    content.delete(start, before.length - start - end);
-    content.insert(start, after.slice(start, after.length - end));
+    content.delete(at, between(before).length);
+    content.insert(at, between(after));
   });
 }
 

@@ -71,12 +71,17 @@ test("should draw what sensors say by MQTT, and raise an alarm", async () => {
     .waitFor({ timeout: 60_000 });
 }, 120_000);
 
-test("should let two people write in one document, also without a network", async () => {
+const text = (page: Page) => page.getByLabel("Document");
+
+async function openDocument(): Promise<readonly [Page, Page]> {
   execFileSync("npm", ["run", "prestart"], { cwd: join(EXAMPLES, "document"), stdio: "ignore" });
-  const [one, other] = await open("document");
-  const text = (page: Page) => page.getByLabel("Document");
-  await one.getByText("online").waitFor();
-  await other.getByText("online").waitFor();
+  const pages = await open("document");
+  await Promise.all(pages.map((page) => page.getByText("online").waitFor()));
+  return pages;
+}
+
+test("should let two people write in one document, also without a network", async () => {
+  const [one, other] = await openDocument();
   await text(one).fill("桜\n満開");
   await expect.poll(() => text(other).inputValue()).toBe("桜\n満開");
   await other.getByText(/is in line 2/).waitFor();
@@ -91,3 +96,27 @@ test("should let two people write in one document, also without a network", asyn
   await expect.poll(() => text(one).inputValue(), { timeout: 30_000 }).toBe(merged);
   await expect.poll(() => text(other).inputValue()).toBe(merged);
 }, 90_000);
+
+test("should keep emoji of a document whole, and pack its old changes together", async () => {
+  const [one, other] = await openDocument();
+  // The first two differ in their second half only, the last two in their first.
+  for (const emoji of ["😀", "😁", "🈁"]) {
+    await text(one).fill(emoji);
+    await expect.poll(() => text(other).inputValue()).toBe(emoji);
+  }
+
+  const pinned = one.waitForResponse(/\/messages\/\d+\/pin$/, { timeout: 60_000 });
+  await text(one).evaluate((field: HTMLTextAreaElement) => {
+    for (let key = 0; key < 210; key++) {
+      field.value += "a";
+      field.dispatchEvent(new Event("input"));
+    }
+  });
+  await pinned;
+
+  const { page: late } = await Visitor.open(browser, one.url());
+  const asked = late.waitForRequest(/\/messages\?/);
+  await late.goto("/");
+  expect(Number(new URL((await asked).url()).searchParams.get("after_seq"))).toBeGreaterThan(200);
+  await expect.poll(() => text(late).inputValue()).toBe(`🈁${"a".repeat(210)}`);
+});
