@@ -47,8 +47,8 @@ class VerifyIT {
             "--faults",
             faults);
 
-    assertThat(lines.getLast()).startsWith("HELD seed 1: ").contains(" 17 promises held, 0 broken");
-    assertThat(lines).filteredOn(line -> line.contains(" held ")).hasSize(17);
+    assertThat(lines.getLast()).startsWith("HELD seed 1: ").contains(" 20 promises held, 0 broken");
+    assertThat(lines).filteredOn(line -> line.contains(" held ")).hasSize(20);
     assertThat(lines).noneMatch(line -> line.contains(" held     0 checked"));
     assertThat(folder.resolve("reliability.md"))
         .content()

@@ -24,6 +24,7 @@ public final class Checker {
     Memberships memberships = new Memberships();
     Wishes wishes = new Wishes();
     SentFiles files = new SentFiles(wishes);
+    LiveValues values = new LiveValues();
     List<Promise> promises =
         List.of(
             new AckedIsKept(facts, memberships, history),
@@ -42,13 +43,17 @@ public final class Checker {
             new FilesAreKept(files, memberships),
             new MessagesHaveTheirFiles(files, wishes),
             new FilesGoWithTheirMessage(files),
-            new FilesStayInTheirRoom(files, memberships));
+            new FilesStayInTheirRoom(files, memberships),
+            new EventsInOrder(values),
+            new NewestValueArrives(facts, memberships, values),
+            new NothingAfterLeaving(facts, memberships, values));
     events.accept(
         (event, line) -> {
           facts.see(event, line);
           memberships.see(event, line);
           wishes.see(event, line);
           files.see(event, line);
+          values.see(event, line);
           promises.forEach(promise -> promise.see(event, line));
         });
     return promises.stream().map(Promise::verdict).toList();

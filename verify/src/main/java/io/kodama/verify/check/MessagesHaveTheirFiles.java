@@ -77,9 +77,9 @@ final class MessagesHaveTheirFiles implements Promise {
     }
   }
 
-  /** Whether another message may have taken the file. */
+  /** Whether another message may have taken the file: also one that was refused when repeated. */
   private static boolean maybe(Wish message) {
-    return message.answer == null || message.answer.done();
+    return message.done() || message.loose();
   }
 
   private void check(Wish wish, @Nullable Reading reading, boolean maybeDeleted) {

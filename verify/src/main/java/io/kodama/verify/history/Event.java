@@ -42,6 +42,9 @@ import java.util.Map;
   @JsonSubTypes.Type(value = Event.Opened.class, name = "opened"),
   @JsonSubTypes.Type(value = Event.Stands.class, name = "stands"),
   @JsonSubTypes.Type(value = Event.Lying.class, name = "lying"),
+  @JsonSubTypes.Type(value = Event.Watch.class, name = "watch"),
+  @JsonSubTypes.Type(value = Event.Publish.class, name = "publish"),
+  @JsonSubTypes.Type(value = Event.Heard.class, name = "heard"),
   @JsonSubTypes.Type(value = Event.Fault.class, name = "fault"),
   @JsonSubTypes.Type(value = Event.End.class, name = "end")
 })
@@ -217,6 +220,27 @@ public sealed interface Event {
    * @param files the numbers of those that they belong to; {@link #FOREIGN} for none that it knows
    */
   record Lying(long at, List<Integer> files) implements Event {}
+
+  /** A connection asks for the live events of these rooms, and of no others. */
+  record Watch(long at, int conn, List<Integer> rooms) implements Event {}
+
+  /**
+   * A connection publishes a live event.
+   *
+   * @param n its number; those of one connection ascend
+   * @param keep {@code last}, {@code here}, or empty for what passes by
+   */
+  record Publish(long at, int conn, int room, long n, String name, String keep) implements Event {}
+
+  /**
+   * A connection heard a live event.
+   *
+   * @param n its number; {@link #FOREIGN} for the server's own, and for a value that is taken away
+   * @param owner the connection until whose end the room keeps it; {@link #HTTP} for none
+   * @param missed how many were left out before it
+   */
+  record Heard(long at, int conn, int room, long n, String name, int owner, long missed)
+      implements Event {}
 
   /** Something is done to the server, or is over. */
   record Fault(long at, String fault, String target, boolean begins) implements Event {}

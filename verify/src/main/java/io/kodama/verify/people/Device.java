@@ -32,6 +32,7 @@ public final class Device {
   private final List<Entry> entries;
   private final Unacked unacked;
   private final Reading reading;
+  private final Watching watching;
   private final Thread thread;
   private int entry;
   private int failures;
@@ -57,6 +58,7 @@ public final class Device {
     this.entries = List.copyOf(entries);
     this.unacked = new Unacked(world, person);
     this.reading = new Reading(world, person, ear);
+    this.watching = new Watching(world);
     this.thread = Thread.ofVirtual().name("device-" + person.number() + name).unstarted(this::live);
   }
 
@@ -100,7 +102,9 @@ public final class Device {
       write(at -> new Event.Connect(at, opened.number, person.number(), name, via.name()));
       Session.Ending ending =
           opened.run(
-              new ClientFrame.Hello(person.token(), name, true), frame -> handle(opened, frame));
+              new ClientFrame.Hello(person.token(), name, true),
+              frame -> handle(opened, frame),
+              event -> watching.heard(opened, event));
       boolean welcomed = lost();
       write(at -> new Event.Closed(at, opened.number, ending.code(), ending.why()));
       if (!leaving) {
@@ -128,6 +132,7 @@ public final class Device {
     }
     unacked.lost();
     reading.lost();
+    watching.lost();
     return was;
   }
 
@@ -187,6 +192,36 @@ public final class Device {
         });
   }
 
+  /** Publishes live events in a room, one after the other. */
+  void publish(int room, String name, String keep, int count) {
+    enqueue(open -> watching.publish(open, room, name, keep, count));
+  }
+
+  /** Asks for the events of a room too, as who does not know that they were removed. */
+  void watch(int room) {
+    enqueue(open -> watching.ask(open, room));
+  }
+
+  /** From now on it stands still for a while when much comes at once. */
+  void readSlowly() {
+    watching.readSlowly();
+  }
+
+  /** Loses its connection, and comes back. */
+  void comeAgain() {
+    cut("comes again");
+  }
+
+  /** The number of its connection; less than that of any while it has none. */
+  synchronized int connection() {
+    return online && session != null ? session.number : -1;
+  }
+
+  /** What its rooms keep, as it knows that. */
+  Map<Integer, Map<String, Long>> kept() {
+    return watching.kept();
+  }
+
   private synchronized boolean enqueue(Session.Writing writing) {
     if (!online || session == null || unacked.full() || session.waiting() > MOST_WAITING) {
       return false;
@@ -225,6 +260,8 @@ public final class Device {
     }
     write(at -> new Event.Welcome(at, open.number, welcome.serverId(), newest));
     newest.forEach((room, seq) -> reading.heardOf(open, room, seq));
+    world.enter(welcome.sessionId(), open.number);
+    watching.begin(open, newest.keySet());
     unacked.repeatAll(open);
     synchronized (this) {
       online = true;
@@ -233,10 +270,10 @@ public final class Device {
 
   private void refused(Session open, ServerFrame.Refusal refusal) {
     String clientId = refusal.clientId();
-    if (clientId == null) {
-      reading.refused(open, refusal);
-    } else {
+    if (clientId != null) {
       unacked.refused(open, clientId, refusal);
+    } else if (!Watching.isRefused(refusal)) {
+      reading.refused(open, refusal);
     }
   }
 
@@ -246,6 +283,9 @@ public final class Device {
       write(at -> new Event.Told(at, open.number, room, change.change()));
       if (change.change().equals("added")) {
         reading.ask(open, room);
+        open.enqueue(writer -> watching.ask(writer, room));
+      } else if (change.change().equals("removed")) {
+        watching.left(room);
       }
     }
   }

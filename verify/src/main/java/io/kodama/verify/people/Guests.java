@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Removes guests from their rooms and adds them again. Who is out tries all the same, from every
- * device and over HTTP, to write and to read. One virtual thread for each room.
+ * device and over HTTP, to write, to read and to watch. One virtual thread for each room.
  */
 public final class Guests {
 
@@ -87,6 +87,7 @@ public final class Guests {
       Device device = anyDevice(guest, random);
       device.say(room.number());
       device.ask(room.number());
+      device.watch(room.number());
       web.read(guest, room.number(), 0);
       LockSupport.parkNanos(pause);
     }

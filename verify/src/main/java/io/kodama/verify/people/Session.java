@@ -2,6 +2,8 @@ package io.kodama.verify.people;
 
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.FrameCodec;
+import io.kodama.client.frame.FrameHandler;
+import io.kodama.client.frame.LiveEvent;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.ws.ClosedByPeerException;
 import io.kodama.client.ws.Target;
@@ -11,6 +13,7 @@ import java.net.SocketTimeoutException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
@@ -49,9 +52,36 @@ final class Session {
     this.writer = Thread.ofVirtual().name("writer-" + number).unstarted(this::write);
   }
 
-  /** Connects, says hello, and hands over every frame until the connection ends. */
-  Ending run(ClientFrame.Hello hello, Consumer<ServerFrame> sink) {
-    return run(CODEC.encodeUtf8(hello), text -> CODEC.parse(text, sink));
+  /**
+   * Connects, says hello, and hands over every frame until the connection ends.
+   *
+   * @param events takes live events
+   */
+  Ending run(ClientFrame.Hello hello, Consumer<ServerFrame> sink, Consumer<LiveEvent> events) {
+    return run(CODEC.encodeUtf8(hello), text -> read(text, sink, events));
+  }
+
+  /** Live events are frames that the plain way to parse does not know. */
+  private static void read(byte[] text, Consumer<ServerFrame> sink, Consumer<LiveEvent> events) {
+    AtomicBoolean others = new AtomicBoolean();
+    CODEC.parse(
+        text,
+        frame -> {
+          if (frame instanceof ServerFrame.Unknown) {
+            others.set(true);
+          }
+          sink.accept(frame);
+        });
+    if (others.get()) {
+      CODEC.parsePosts(
+          text,
+          new FrameHandler() {
+            @Override
+            public void onEvent(LiveEvent event) {
+              events.accept(event);
+            }
+          });
+    }
   }
 
   /**

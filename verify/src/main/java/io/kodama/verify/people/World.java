@@ -22,6 +22,7 @@ public final class World implements AutoCloseable {
   private final Map<String, Integer> rooms = new ConcurrentHashMap<>();
   private final Map<Integer, String> roomIds = new ConcurrentHashMap<>();
   private final AtomicInteger connections = new AtomicInteger();
+  private final Map<String, Integer> sessions = new ConcurrentHashMap<>();
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("verify-timer").daemon().factory());
@@ -41,6 +42,21 @@ public final class World implements AutoCloseable {
 
   int newConnection() {
     return connections.getAndIncrement();
+  }
+
+  /** The number of the connection that is opened next. */
+  int nextConnection() {
+    return connections.get();
+  }
+
+  /** A connection has this {@code session_id}. */
+  void enter(String session, int connection) {
+    sessions.put(session, connection);
+  }
+
+  /** The number of a connection; {@link Event#HTTP} for none of this run. */
+  int connection(@Nullable String session) {
+    return session == null ? Event.HTTP : sessions.getOrDefault(session, Event.HTTP);
   }
 
   void enter(Person person) {

@@ -14,6 +14,7 @@ import io.kodama.verify.people.Device;
 import io.kodama.verify.people.Entry;
 import io.kodama.verify.people.FileRoom;
 import io.kodama.verify.people.Guests;
+import io.kodama.verify.people.Moments;
 import io.kodama.verify.people.Numbers;
 import io.kodama.verify.people.Population;
 import io.kodama.verify.people.Settling;
@@ -50,6 +51,7 @@ final class Trial implements AutoCloseable {
   private final List<Device> devices = new ArrayList<>();
   private final Canaries canaries;
   private final Talk talk;
+  private final Moments moments;
   private final Web web;
   private final Guests guests;
   private final Desk desk;
@@ -82,6 +84,7 @@ final class Trial implements AutoCloseable {
         new Canaries(world, population.canary().number(), population.canaries(), entries, web);
     devices.addAll(canaries.devices());
     this.talk = new Talk(byUser, population.rooms(), plan.rate(), random.split());
+    this.moments = new Moments(world, byUser, population.rooms(), random.split());
     this.guests = new Guests(world, population, byUser, api, web, random.split());
     this.desk = new Desk(world, api.as(apiKey).admin(), server, name, entries, random.split());
     this.files = new FileRoom(world, api.as(apiKey), name, plan.seed(), random.split());
@@ -109,6 +112,7 @@ final class Trial implements AutoCloseable {
     }
     began = System.nanoTime();
     talk.start();
+    moments.start();
     web.start();
     guests.start();
     desk.start();
@@ -126,11 +130,13 @@ final class Trial implements AutoCloseable {
     Settling settling = new Settling(world, population, api, devices);
     note(guests.end(TO_SETTLE.toSeconds()), "a guest could not be added again");
     note(web.end(TO_SETTLE.toSeconds()), "a message over HTTP was never accepted");
+    moments.end();
     canaries.end();
     note(settling.acked(TO_SETTLE), "not every message was answered");
     settling.readHistory(stored, TO_SETTLE);
     History history = History.read(stored);
     settling.complete(history, TO_SETTLE);
+    note(moments.comeToRest(TO_SETTLE), "rooms never stood the same for all who watch");
     note(desk.end(TO_SETTLE), "not every change was answered, or reached everybody");
     takeStock(kept);
     search(kept.store());

@@ -54,7 +54,7 @@ class CheckerTest {
         seed -> {
           List<Verdict> verdicts = Story.of(seed).verdicts();
 
-          assertThat(verdicts).allMatch(Verdict::held).hasSize(17);
+          assertThat(verdicts).allMatch(Verdict::held).hasSize(20);
           assertThat(verdicts).allMatch(verdict -> verdict.checked() > 0);
         });
   }

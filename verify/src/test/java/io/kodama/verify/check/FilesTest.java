@@ -150,6 +150,28 @@ class FilesTest {
     assertThat(story.broken()).containsExactly("Messages have their files");
   }
 
+  /** The first try waits in the log, the second finds a file taken back. */
+  @EachStory
+  void shouldNotMindAFileThatAMessageMayHaveWhichWasRefusedWhenRepeated(long seed) {
+    Story story = Story.of(seed);
+    for (int file : List.of(900, 901)) {
+      story.events.add(new Event.Upload(story.tick(), MEMBER, file, 10, sha256(file)));
+      story.events.add(new Event.Uploaded(story.tick(), file, true, "201"));
+    }
+    wish(story, 9_000, 9_000, Deed.SEND_FILES, "900 901", 2, "422 invalid");
+    wish(story, 9_001, Event.FOREIGN, Deed.TAKE_BACK_FILE, "901", 1, "204");
+    wish(story, 9_002, 9_002, Deed.SEND_FILES, "900", 1, "422 invalid");
+
+    assertThat(story.broken()).isEmpty();
+  }
+
+  private static void wish(
+      Story story, int number, long n, Deed deed, String what, int tries, String answer) {
+    story.events.add(new Event.Wish(story.tick(), number, MEMBER, n, deed, what));
+    story.events.add(
+        new Event.Granted(story.tick(), number, answer.startsWith("2"), tries, answer));
+  }
+
   // --- files go with their message
 
   @EachStory

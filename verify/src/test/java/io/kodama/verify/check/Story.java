@@ -85,6 +85,7 @@ final class Story {
     story.deliverAll();
     story.events.addAll(ChangeStory.tell(story.random.split(), story.tick()));
     story.events.addAll(FileStory.tell(story.random.split(), story.tick()));
+    story.events.addAll(LiveStory.tell(story.random.split(), story.tick()));
     story.pause(1);
     return story;
   }

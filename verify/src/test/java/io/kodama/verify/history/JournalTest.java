@@ -34,6 +34,9 @@ class JournalTest {
         new Event.Told(at, 3, 2, "added"),
         new Event.Change(at, 1, true, 2, 1),
         new Event.Changed(at, 1, true, "204"),
+        new Event.Watch(at, 3, List.of(2)),
+        new Event.Publish(at, 3, 2, 9, "price", "last"),
+        new Event.Heard(at, 3, 2, 9, "price", Event.HTTP, 0),
         new Event.Fault(at, "kill", "worker-1", true),
         new Event.Closed(at, 3, 1006, "gone"),
         new Event.End(at));

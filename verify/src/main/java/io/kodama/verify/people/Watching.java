@@ -1,0 +1,157 @@
+package io.kodama.verify.people;
+
+import io.kodama.client.frame.ClientFrame;
+import io.kodama.client.frame.Keep;
+import io.kodama.client.frame.LiveEvent;
+import io.kodama.client.frame.ServerFrame;
+import io.kodama.verify.history.Event;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The live events of one device: it watches the rooms that it knows of, and publishes. The data of
+ * an event are its number and, where much is published at once, something long. Any thread.
+ */
+final class Watching {
+
+  /** What comes in great numbers, and makes slow readers fall behind. */
+  static final String FLOOD = "flood";
+
+  private static final String PADDING = "\"" + "x".repeat(3_500) + "\"";
+  private static final AtomicLong NUMBERS = new AtomicLong();
+  private static final long STANDSTILL_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final long BETWEEN_NANOS = TimeUnit.SECONDS.toNanos(8);
+
+  private final World world;
+  private final TreeSet<Integer> rooms = new TreeSet<>();
+  private final Map<Integer, Map<String, Long>> kept = new TreeMap<>();
+  private volatile boolean slow;
+  private long stoodNanos = System.nanoTime() - BETWEEN_NANOS;
+
+  Watching(World world) {
+    this.world = world;
+  }
+
+  void readSlowly() {
+    slow = true;
+  }
+
+  /** Watches all rooms that the server named. */
+  void begin(Session open, Collection<Integer> known) {
+    synchronized (this) {
+      rooms.addAll(known);
+    }
+    open.enqueue(this::ask);
+  }
+
+  /** Watches another room too; on the writer. */
+  void ask(Session open, int room) throws IOException {
+    synchronized (this) {
+      rooms.add(room);
+    }
+    ask(open);
+  }
+
+  private void ask(Session open) throws IOException {
+    List<Integer> wanted;
+    synchronized (this) {
+      wanted = List.copyOf(rooms);
+    }
+    world.journal().write(at -> new Event.Watch(at, open.number, wanted));
+    open.send(new ClientFrame.Watch(wanted.stream().map(world::roomId).toList()));
+  }
+
+  /** The connection is gone, and with it what was known of its rooms. */
+  synchronized void lost() {
+    rooms.clear();
+    kept.clear();
+  }
+
+  /** What the room keeps from now on is not heard of; whoever is back is told all of it. */
+  synchronized void left(int room) {
+    kept.remove(room);
+  }
+
+  /** Whether a refusal is about live events; refused events are lost, as they may be. */
+  static boolean isRefused(ServerFrame.Refusal refusal) {
+    return refusal.name() != null || refusal.word().equals("not_found");
+  }
+
+  /** On the writer. */
+  void publish(Session open, int room, String name, String keep, int count) throws IOException {
+    for (int i = 0; i < count; i++) {
+      long n = NUMBERS.getAndIncrement();
+      String data = "[" + n + (name.equals(FLOOD) ? "," + PADDING : "") + "]";
+      world.journal().write(at -> new Event.Publish(at, open.number, room, n, name, keep));
+      open.send(new ClientFrame.Event(world.roomId(room), name, data, keep(keep)));
+    }
+  }
+
+  private static @Nullable Keep keep(String word) {
+    return switch (word) {
+      case "last" -> Keep.LAST;
+      case "here" -> Keep.HERE;
+      default -> null;
+    };
+  }
+
+  /** On the device's thread. */
+  void heard(Session open, LiveEvent event) {
+    Integer room = world.room(event.roomId());
+    if (room == null) {
+      return;
+    }
+    long n = number(event.data());
+    int owner = event.keep() == Keep.HERE ? world.connection(event.from()) : Event.HTTP;
+    world
+        .journal()
+        .write(
+            at -> new Event.Heard(at, open.number, room, n, event.name(), owner, event.missed()));
+    if (event.keep() != null) {
+      keep(room, event.name() + " " + owner, event.isGone() ? null : n);
+    }
+    if (slow && event.name().equals(FLOOD)) {
+      standStill();
+    }
+  }
+
+  private static long number(String data) {
+    if (!data.startsWith("[")) {
+      return Event.FOREIGN;
+    }
+    int comma = data.indexOf(',');
+    return Long.parseLong(data.substring(1, comma < 0 ? data.length() - 1 : comma));
+  }
+
+  private synchronized void keep(int room, String value, @Nullable Long n) {
+    Map<String, Long> values = kept.computeIfAbsent(room, any -> new HashMap<>());
+    if (n == null) {
+      values.remove(value);
+    } else {
+      values.put(value, n);
+    }
+  }
+
+  private void standStill() {
+    if (System.nanoTime() - stoodNanos > BETWEEN_NANOS) {
+      LockSupport.parkNanos(STANDSTILL_NANOS);
+      stoodNanos = System.nanoTime();
+    }
+  }
+
+  /** A copy of what the rooms keep, by room: of each value the number. */
+  synchronized Map<Integer, Map<String, Long>> kept() {
+    Map<Integer, Map<String, Long>> copy = new TreeMap<>();
+    kept.forEach((room, values) -> copy.put(room, Map.copyOf(values)));
+    return copy;
+  }
+}

@@ -1,0 +1,152 @@
+package io.kodama.verify.check;
+
+import io.kodama.verify.history.Event;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SplittableRandom;
+
+/** A made-up room with live events, in which every promise holds; a part of a Story. */
+final class LiveStory {
+
+  static final int ROOM = 60;
+
+  /** Its members; the last one comes and goes. */
+  static final List<Integer> MEMBERS = List.of(30, 31, 32);
+
+  static final int GUEST = 32;
+
+  /** The connections of the members in the end, one each. */
+  static final int FIRST = 5_000;
+
+  static final int SECOND = 5_001;
+  static final int GUESTS = 5_002;
+
+  /** A connection of the second member that came when all was said. */
+  static final int LATE = 5_003;
+
+  /** What the room keeps of it, and until the first connection ends. */
+  static final String PRICE = "price";
+
+  static final String CURSOR = "cursor";
+
+  /** The numbers of both in the end. */
+  static final long NEWEST_PRICE = 9_000;
+
+  static final long NEWEST_CURSOR = 9_001;
+
+  /** Of what passed by last. */
+  static final long NEWEST_HEART = 9_002;
+
+  /** A value of the room. */
+  private record Kept(long n, String name, int owner) {}
+
+  private final List<Event> events = new ArrayList<>();
+  private final Map<String, Kept> kept = new LinkedHashMap<>();
+  private final List<Integer> here = new ArrayList<>();
+  private final SplittableRandom random;
+  private long now;
+  private long numbers;
+  private int changes = 3_000;
+
+  private LiveStory(SplittableRandom random, long now) {
+    this.random = random;
+    this.now = now;
+  }
+
+  static List<Event> tell(SplittableRandom random, long now) {
+    LiveStory story = new LiveStory(random, now);
+    story.events.add(new Event.Room(story.now++, ROOM, "live", MEMBERS));
+    for (int i = 0; i < MEMBERS.size(); i++) {
+      story.come(FIRST + i, MEMBERS.get(i));
+    }
+    for (int i = 0; i < 40; i++) {
+      story.step();
+    }
+    story.numbers = NEWEST_PRICE;
+    story.publish(FIRST, PRICE, "last");
+    story.publish(FIRST, CURSOR, "here");
+    story.publish(FIRST, "heart", "");
+    story.come(LATE, MEMBERS.get(1));
+    return story.events;
+  }
+
+  private void step() {
+    int conn = here.get(random.nextInt(here.size()));
+    switch (random.nextInt(8)) {
+      case 0, 1 -> publish(conn, PRICE, "last");
+      case 2 -> publish(conn, CURSOR, "here");
+      case 3 -> watch(conn);
+      case 4 -> comeAndGo();
+      case 5 -> loseAll();
+      default -> publish(conn, "heart", "");
+    }
+  }
+
+  private void come(int conn, int user) {
+    events.add(new Event.Connect(now++, conn, user, "live", "gateway"));
+    events.add(new Event.Welcome(now++, conn, "gateway", Map.of(ROOM, 0L)));
+    here.add(conn);
+    watch(conn);
+  }
+
+  private void watch(int conn) {
+    events.add(new Event.Watch(now++, conn, List.of(ROOM)));
+    kept.values().forEach(value -> hear(conn, value.n(), value.name(), value.owner()));
+    hear(conn, Event.FOREIGN, "watchers", Event.HTTP);
+  }
+
+  private void hear(int conn, long n, String name, int owner) {
+    events.add(new Event.Heard(now++, conn, ROOM, n, name, owner, 0));
+  }
+
+  private void publish(int from, String name, String keep) {
+    long n = numbers++;
+    int owner = keep.equals("here") ? from : Event.HTTP;
+    events.add(new Event.Publish(now++, from, ROOM, n, name, keep));
+    if (!keep.isEmpty()) {
+      kept.remove(name + owner);
+      kept.put(name + owner, new Kept(n, name, owner));
+    }
+    for (int conn : here) {
+      if (!keep.isEmpty() || n == NEWEST_HEART || random.nextInt(5) > 0) {
+        hear(conn, n, name, owner);
+      }
+    }
+  }
+
+  private void comeAndGo() {
+    change(false);
+    here.remove(Integer.valueOf(GUESTS));
+    publish(FIRST, "heart", "");
+    here.add(GUESTS);
+    change(true);
+    watch(GUESTS);
+  }
+
+  private void change(boolean add) {
+    events.add(new Event.Change(now++, changes, add, ROOM, GUEST));
+    events.add(new Event.Changed(now++, changes++, true, "204"));
+  }
+
+  /** Redis is emptied: those who come know nothing of what was. */
+  private void loseAll() {
+    events.add(new Event.Fault(now++, "redis-flush", "redis", true));
+    kept.clear();
+    events.add(new Event.Fault(now++, "redis-flush", "redis", false));
+  }
+
+  /** The line of an event that a connection heard, counted from 0. */
+  static int heard(Story story, int conn, long n) {
+    for (int i = story.events.size() - 1; i >= 0; i--) {
+      if (Objects.requireNonNull(story.events.get(i)) instanceof Event.Heard heard
+          && heard.conn() == conn
+          && heard.n() == n) {
+        return i;
+      }
+    }
+    throw new AssertionError("connection " + conn + " never heard " + n);
+  }
+}
