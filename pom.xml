@@ -18,9 +18,11 @@
        server's own integration tests can use it; the client knows the wire contract only. -->
   <modules>
     <module>deploy/local</module>
+    <module>deploy/cassandra</module>
     <module>deploy/check</module>
     <module>client</module>
     <module>server</module>
+    <module>cassandra</module>
     <module>bench</module>
     <module>bench/jmh</module>
     <module>verify</module>
@@ -100,6 +102,27 @@
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>${postgresql.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>2.7</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.cassandra</groupId>
+        <artifactId>java-driver-core</artifactId>
+        <version>4.19.3</version>
+        <exclusions>
+          <!-- not needed: a clock for its own timestamps, and another way to read -->
+          <exclusion>
+            <groupId>com.github.jnr</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.reactivestreams</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

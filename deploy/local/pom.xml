@@ -28,6 +28,8 @@
       <resource>
         <directory>..</directory>
         <includes>
+          <include>cassandra/cassandra.yaml</include>
+          <include>cassandra/logback.xml</include>
           <include>nginx/nginx.conf</include>
           <include>postgres/backup</include>
           <include>postgres/postgresql.conf</include>

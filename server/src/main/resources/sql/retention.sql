@@ -11,16 +11,18 @@ ON CONFLICT (room_id) DO UPDATE SET days = excluded.days
 DELETE FROM room_retention WHERE room_id = :room_id
 
 -- name: overdue_rooms
--- Rooms whose oldest message should be gone, with the moment since when; the longest overdue first. LIMIT: as in append_messages.
+-- Rooms whose oldest message should be gone, with the moment since when; the longest overdue first. Where that lies
+-- elsewhere (V39), its room says when it was accepted.
 SELECT r.room_id, oldest.accepted_at + r.days * interval '24 hours' AS since
 FROM (
-  SELECT r.room_id, r.expired_seq, t.days FROM room_retention t JOIN rooms r ON r.room_id = t.room_id WHERE t.days > 0
+  SELECT r.room_id, r.expired_seq, r.oldest_at, t.days FROM room_retention t JOIN rooms r ON r.room_id = t.room_id WHERE t.days > 0
   UNION ALL
-  SELECT r.room_id, r.expired_seq, :days::integer FROM rooms r
+  SELECT r.room_id, r.expired_seq, r.oldest_at, :days::integer FROM rooms r
   WHERE :days > 0 AND r.last_seq > r.expired_seq AND NOT EXISTS (SELECT FROM room_retention t WHERE t.room_id = r.room_id)
 ) r
 CROSS JOIN LATERAL (
-  SELECT accepted_at FROM messages WHERE room_id = r.room_id AND seq > r.expired_seq ORDER BY seq LIMIT 1) oldest
+  SELECT coalesce((SELECT accepted_at FROM messages WHERE room_id = r.room_id AND seq = r.expired_seq + 1), r.oldest_at)
+    AS accepted_at) oldest
 WHERE oldest.accepted_at < :now::timestamptz - r.days * interval '24 hours'
 ORDER BY since LIMIT :limit
 

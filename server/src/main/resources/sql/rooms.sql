@@ -20,7 +20,7 @@ SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, 
        {details},
        CASE WHEN r.room_type = 'direct' THEN CASE WHEN r.direct_low = m.user_id THEN r.direct_high ELSE r.direct_low END END
          AS peer,
-       CASE WHEN r.has_details THEN skipped_messages(r.room_id, m.read_seq) ELSE 0 END AS skipped
+       CASE WHEN r.has_details THEN skipped_messages(r.room_id, m.read_seq) ELSE 0 END AS skipped, coalesce(t.shown_seq, r.last_seq)
 FROM (
   SELECT m.room_id, m.user_id, m.role, m.read_seq, coalesce(r.last_message_at, r.created_at) AS activity
   FROM room_members m JOIN rooms r ON r.room_id = m.room_id
@@ -172,8 +172,8 @@ RETURNING user_id
 
 -- name: delete_room
 -- Gone for everyone at commit; what is left is a note whose messages are to be removed.
-WITH gone AS (DELETE FROM rooms WHERE room_id = :room_id RETURNING room_id, name),
-  noted AS (INSERT INTO deleted_rooms (room_id) SELECT room_id FROM gone)
+WITH gone AS (DELETE FROM rooms WHERE room_id = :room_id RETURNING room_id, name, last_seq),
+  noted AS (INSERT INTO deleted_rooms (room_id, last_seq) SELECT room_id, last_seq FROM gone)
 SELECT room_id, name FROM gone
 
 -- name: delete_cursors

@@ -88,6 +88,7 @@ public final class Main implements Runnable {
     add(line, "files", "a hundred at once, down and up, beside messages", new FilesScenario());
     line.addSubcommand(new CompareCommand());
     line.addSubcommand(new ViewersCommand());
+    line.setCaseInsensitiveEnumValuesAllowed(true); // for all that were added
     line.setExecutionExceptionHandler(
         (failure, command, parsed) -> {
           if (failure instanceof LocalFailure || failure instanceof ScenarioFailure) {

@@ -1,6 +1,7 @@
 package io.kodama.bench;
 
 import io.kodama.bench.target.Target;
+import io.kodama.local.HistoryStore;
 import io.kodama.local.ServerProgram;
 import java.net.URI;
 import java.nio.file.Path;
@@ -30,6 +31,12 @@ final class TargetOptions {
 
   @Option(names = "--gateways", description = "With --cluster: how many, 1 to 20; default: 2.")
   private @Nullable Integer gateways;
+
+  @Option(
+      names = "--store",
+      paramLabel = "postgres|cassandra",
+      description = "With --cluster: what keeps the text of most messages; default: postgres.")
+  private @Nullable HistoryStore store;
 
   @Option(names = "--url", description = "Measure a server that runs: http://HOST:PORT.")
   private @Nullable URI url;
@@ -65,13 +72,18 @@ final class TargetOptions {
     }
     ServerProgram program = ServerProgram.jar(jar);
     if (!cluster) {
-      if (nginx || gateways != null) {
-        throw usage("--nginx and --gateways are of a --cluster");
+      if (nginx || gateways != null || store != null) {
+        throw usage("--nginx, --gateways and --store are of a --cluster");
       }
       return Target.embedded(folder, program);
     }
     Integer asked = gateways;
-    return Target.cluster(folder, program, asked == null ? GATEWAYS : asked, nginx);
+    return Target.cluster(
+        folder,
+        program,
+        asked == null ? GATEWAYS : asked,
+        Objects.requireNonNullElse(store, HistoryStore.POSTGRES),
+        nginx);
   }
 
   private ParameterException usage(String message) {

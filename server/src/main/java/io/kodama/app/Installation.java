@@ -11,6 +11,7 @@ import io.kodama.runtime.StartFailure;
 import io.kodama.store.postgres.DataFolderInUseException;
 import io.kodama.store.postgres.EmbeddedPostgres;
 import io.kodama.store.postgres.RunningPostgres;
+import io.kodama.telemetry.Metrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,6 +79,7 @@ public final class Installation implements AutoCloseable {
                   schema -> BeforeUpgrade.copy(config, schema))
               : Stores.open(database, Duration.ZERO, Stores.NO_IDS);
       lifecycle.onStop("the database pool", stores::close);
+      PlainPlace.open(config, stores, Duration.ZERO, new Metrics());
       return new Installation(lifecycle, stores, database, isServed.get());
     } catch (StartFailure e) {
       lifecycle.close();

@@ -1,6 +1,7 @@
 package io.kodama.app;
 
 import io.kodama.auth.SigningKeys;
+import io.kodama.config.CassandraConfig;
 import io.kodama.config.Config;
 import io.kodama.config.ConfigException;
 import io.kodama.config.HttpConfig;
@@ -11,6 +12,7 @@ import io.kodama.push.apns.ApnsService;
 import io.kodama.push.fcm.FcmService;
 import io.kodama.push.http.HttpService;
 import io.kodama.runtime.StartFailure;
+import io.kodama.tls.Authorities;
 import io.kodama.tls.ServerCertificate;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -43,6 +45,11 @@ public final class NamedFiles {
     if (Files.exists(keys)) { // or it is made
       lookAt("auth.key-file", keys, () -> SigningKeys.loadOrCreate(keys));
     }
+    config
+        .cassandra()
+        .map(CassandraConfig::authority)
+        .filter(authority -> !authority.isEmpty())
+        .ifPresent(this::lookAtAuthority);
     if (config.roles().contains(ServerRole.PUSH)) {
       config.push().fcm().ifPresent(this::lookAt);
       config.push().apns().ifPresent(this::lookAt);
@@ -64,6 +71,14 @@ public final class NamedFiles {
       ServerCertificate.read(tls)
           .warning(clock.instant())
           .ifPresent(text -> warnings.add("http.tls-certificate: " + text));
+    } catch (ConfigException e) {
+      problems.addAll(e.problems());
+    }
+  }
+
+  private void lookAtAuthority(String authority) {
+    try {
+      Authorities.read(CassandraConfig.AUTHORITY, authority);
     } catch (ConfigException e) {
       problems.addAll(e.problems());
     }

@@ -29,6 +29,8 @@ import io.kodama.store.MessageStore;
 import io.kodama.store.NoticeStore;
 import io.kodama.store.PasskeyStore;
 import io.kodama.store.PeopleStore;
+import io.kodama.store.PlainMessageStore;
+import io.kodama.store.PlainMoves;
 import io.kodama.store.ProfileStore;
 import io.kodama.store.ResetStore;
 import io.kodama.store.RetentionStore;
@@ -71,6 +73,7 @@ import io.kodama.store.postgres.PostgresMessageStore;
 import io.kodama.store.postgres.PostgresNoticeStore;
 import io.kodama.store.postgres.PostgresPasskeyStore;
 import io.kodama.store.postgres.PostgresPeopleStore;
+import io.kodama.store.postgres.PostgresPlainMoves;
 import io.kodama.store.postgres.PostgresProfileStore;
 import io.kodama.store.postgres.PostgresResetStore;
 import io.kodama.store.postgres.PostgresRetentionStore;
@@ -225,6 +228,26 @@ public record Stores(
           "%s is %d, but this installation began with %s, and another number would break the order of messages; set it back to %s"
               .formatted(PARTITIONS, partitions, kept, kept));
     }
+  }
+
+  /**
+   * Has plain messages lie in a store of their own, which is closed with these. To be said right
+   * after opening.
+   *
+   * @param takesNew whether new messages go there; otherwise what lies there is only read
+   */
+  void keepPlainMessagesIn(PlainMessageStore store, boolean takesNew) {
+    database.keepPlainMessagesIn(store, takesNew);
+  }
+
+  /** Whether some messages may lie in such a store, so that there has to be one. */
+  boolean needPlainStore() {
+    return database.needsPlainStore();
+  }
+
+  /** For stores that were told where plain messages lie. */
+  PlainMoves plainMoves() {
+    return new PostgresPlainMoves(database);
   }
 
   /** Who this installation is to the push services of browsers; made when first asked for. */

@@ -37,6 +37,7 @@ import picocli.CommandLine.Spec;
       TeamCommand.class,
       InviteCommand.class,
       FilesCommand.class,
+      HistoryCommand.class,
       MoveCommand.class,
       ImportCommand.class,
       ExportCommand.class,

@@ -19,6 +19,7 @@ import java.util.Set;
  * @param filesRemovedTtl how long the bytes of removed ones stay
  * @param db empty in the embedded composition, which starts its own database
  * @param standby of the database, which answers questions as far as it can
+ * @param cassandra empty where PostgreSQL keeps all messages
  * @param redisUrl empty in the embedded composition
  * @param rabbitUrls empty in the embedded composition
  * @param team what administrators cannot choose any more
@@ -39,6 +40,7 @@ public record Config(
     HttpConfig http,
     Optional<DbConfig> db,
     Optional<DbConfig> standby,
+    Optional<CassandraConfig> cassandra,
     String redisUrl,
     List<String> rabbitUrls,
     IngestConfig ingest,
@@ -148,6 +150,15 @@ public record Config(
         new Credentials(v.get(ServiceSettings.REDIS_USER), v.get(ServiceSettings.REDIS_PASSWORD));
     Credentials rabbit =
         new Credentials(v.get(ServiceSettings.RABBIT_USER), v.get(ServiceSettings.RABBIT_PASSWORD));
+    Optional<CassandraConfig> cassandra =
+        v.get(ProcessSettings.COMPOSITION) == Composition.CLUSTER
+            ? CassandraSettings.read(v)
+            : Optional.empty();
+    WorkerConfig worker =
+        new WorkerConfig(
+            v.get(IngestSettings.WORKER_BATCH_DRAFTS),
+            v.get(IngestSettings.WORKER_PREFETCH_FRAMES),
+            v.get(IngestSettings.WORKER_HEARTBEAT));
     return new Config(
         v.get(ProcessSettings.COMPOSITION),
         roles.isEmpty() ? EnumSet.noneOf(ServerRole.class) : EnumSet.copyOf(roles),
@@ -163,13 +174,11 @@ public record Config(
         HttpSettings.read(v, dataDir),
         dbUrl.isEmpty() ? Optional.empty() : Optional.of(ServiceSettings.read(v, dbUrl)),
         readUrl.isEmpty() ? Optional.empty() : Optional.of(ServiceSettings.read(v, readUrl)),
+        cassandra,
         redis.in(v.get(ServiceSettings.REDIS_URL)),
         v.get(ServiceSettings.RABBIT_URLS).stream().map(rabbit::in).toList(),
         IngestSettings.read(v),
-        new WorkerConfig(
-            v.get(IngestSettings.WORKER_BATCH_DRAFTS),
-            v.get(IngestSettings.WORKER_PREFETCH_FRAMES),
-            v.get(IngestSettings.WORKER_HEARTBEAT)),
+        cassandra.filter(CassandraConfig::takesNew).isPresent() ? worker.forCassandra() : worker,
         new PresenceConfig(
             v.get(GatewaySettings.PRESENCE_LEASE), v.get(GatewaySettings.PRESENCE_GRACE)),
         GatewaySettings.read(v),

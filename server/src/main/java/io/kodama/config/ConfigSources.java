@@ -211,6 +211,7 @@ public final class ConfigSources {
                 });
     if (config.composition() == Composition.EMBEDDED) {
       ServiceSettings.ADDRESSES.stream().map(Setting::key).forEach(this::warnOfUnused);
+      warnOfUnused(CassandraSettings.NODES.key());
     }
     return config;
   }

@@ -58,7 +58,7 @@ final class IngestSettings {
           "500",
           integer(1, 10_000),
           "Messages stored in one transaction; PostgreSQL gains little past a few hundred, and"
-              + " latency grows.");
+              + " latency grows. At least 2000 where new messages go to Cassandra.");
   static final Setting<Integer> WORKER_PREFETCH_FRAMES =
       SECTION.add(
           "worker.prefetch-frames",
@@ -66,7 +66,7 @@ final class IngestSettings {
           integer(1, 1000),
           "Frames that RabbitMQ hands over ahead, for each partition; enough to fill the next batch"
               + " while one commits. The same for every worker: RabbitMQ keeps the order of frames"
-              + " that come back only then.");
+              + " that come back only then. At least 400 where new messages go to Cassandra.");
   static final Setting<Duration> WORKER_HEARTBEAT =
       SECTION.add(
           "worker.heartbeat",

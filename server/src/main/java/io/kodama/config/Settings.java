@@ -19,6 +19,7 @@ public final class Settings {
             FileSettings.SECTION,
             HttpSettings.SECTION,
             ServiceSettings.SECTION,
+            CassandraSettings.SECTION,
             IngestSettings.SECTION,
             GatewaySettings.SECTION,
             LiveSettings.SECTION,

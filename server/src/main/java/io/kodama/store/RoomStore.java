@@ -245,7 +245,12 @@ public interface RoomStore {
       long readSeq,
       long unread,
       @Nullable Message lastMessage,
-      @Nullable UserId directPeer) {}
+      @Nullable UserId directPeer) {
+
+    public RoomSummary with(@Nullable Message newLastMessage) {
+      return new RoomSummary(room, role, readSeq, unread, newLastMessage, directPeer);
+    }
+  }
 
   record ReadMark(RoomId roomId, UserId userId, long seq) {}
 

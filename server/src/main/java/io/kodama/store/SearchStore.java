@@ -67,7 +67,4 @@ public interface SearchStore {
 
   /** Those of the messages that somebody may see now, in their order. */
   List<Message> visible(UserId reader, List<MessagePlace> places);
-
-  /** Where a message stands. */
-  record MessagePlace(RoomId roomId, long seq) {}
 }

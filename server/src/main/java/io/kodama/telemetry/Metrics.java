@@ -66,6 +66,16 @@ public final class Metrics implements AutoCloseable {
     BUSY
   }
 
+  /** What a store of plain messages was asked. */
+  public enum AskedPlain {
+    WRITE,
+    READ,
+    /** Whether a message is there already. */
+    FIND,
+    /** Anything, and it did not answer. */
+    IN_VAIN
+  }
+
   /** How far a notification got. */
   public enum PushHop {
     /** Somebody is to be told. */
@@ -242,6 +252,15 @@ public final class Metrics implements AutoCloseable {
     if (counter != null) {
       counter.increment();
     }
+  }
+
+  /** One question to the store of plain messages, with what had to be asked again. */
+  public void asked(AskedPlain question, Duration time) {
+    Timer.builder("kodama.plain.store")
+        .description("Questions to the store of plain messages")
+        .tags(Tags.of("question", word(question)))
+        .register(registry)
+        .record(time);
   }
 
   /** Counts questions to a store of files from now on. */

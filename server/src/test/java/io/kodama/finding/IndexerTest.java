@@ -13,6 +13,7 @@ import io.kodama.search.SearchIndex;
 import io.kodama.search.SearchIndex.Hit;
 import io.kodama.search.SearchIndex.Selection;
 import io.kodama.search.lucene.LuceneShelf;
+import io.kodama.store.MessagePlace;
 import io.kodama.store.RoomHead;
 import io.kodama.store.SearchStore;
 import java.io.IOException;

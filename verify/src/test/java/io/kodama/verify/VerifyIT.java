@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kodama.verify.fault.FaultKind;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,5 +61,23 @@ class VerifyIT {
   @Test
   void shouldRefuseFaultsThatItDoesNotKnow() {
     Tool.verify(folder, 2, "--faults", "kill-everything");
+  }
+
+  @Test
+  void shouldOfferOnlyThoseFaultsOfCassandraThatWouldHappen() {
+    assertThat(faultsOfCassandra()).isEmpty();
+    assertThat(faultsOfCassandra("--store", "cassandra")).hasSize(6).contains("cassandra-cut");
+    assertThat(faultsOfCassandra("--store", "cassandra", "--cassandra-nodes", "3"))
+        .containsExactly("kill-cassandra", "pause-cassandra", "restart-cassandra");
+    Tool.verify(folder, 2, "--cassandra-nodes", "3");
+    Tool.verify(folder, 2, "--store", "cassandra", "--cassandra-nodes", "2");
+  }
+
+  private List<String> faultsOfCassandra(String... flags) {
+    String[] listing = Stream.concat(Stream.of("--list"), Stream.of(flags)).toArray(String[]::new);
+    return Tool.verify(folder, 0, listing).stream()
+        .map(line -> line.substring(0, line.indexOf(' ')))
+        .filter(fault -> fault.contains("cassandra"))
+        .toList();
   }
 }

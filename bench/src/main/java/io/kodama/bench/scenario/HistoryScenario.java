@@ -16,6 +16,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -47,7 +48,9 @@ public final class HistoryScenario implements Scenario {
     run.populate(users, IntStream.range(0, ROOMS).mapToObj(i -> everybody(users)).toList());
     LongHistory history = history(run);
     double fillSeconds = fill(run, history, database);
-    return measure(run, history, database, fillSeconds);
+    Optional<Runnable> move = run.target().historyMove();
+    List<Figure> moved = move.map(there -> List.of(move(run, history, there))).orElse(List.of());
+    return measure(run, history, database, fillSeconds, moved);
   }
 
   private static int[] everybody(int users) {
@@ -75,7 +78,19 @@ public final class HistoryScenario implements Scenario {
     return seconds;
   }
 
-  private Outcome measure(Run run, LongHistory history, Database database, double fillSeconds) {
+  private static Figure move(Run run, LongHistory history, Runnable move) {
+    run.say("moving history to where the server keeps it");
+    long start = System.nanoTime();
+    move.run();
+    double perSecond = history.messages() / ((System.nanoTime() - start) / 1e9);
+    return Figure.more("moved", "moved by kodama history move", perSecond, "messages/s");
+  }
+
+  /**
+   * @param moved what is known of a move; then only messages are read with which nothing happened
+   */
+  private Outcome measure(
+      Run run, LongHistory history, Database database, double fillSeconds, List<Figure> moved) {
     int seconds = run.options().seconds().orElse(SECONDS);
     PageCheck check = new PageCheck(history, PAGE);
     SplittableRandom random = new SplittableRandom(SEED);
@@ -94,16 +109,21 @@ public final class HistoryScenario implements Scenario {
       Cpu cpuAfter = run.target().cpu();
       Scrape after = run.target().scrape();
       Histogram newest = read(run, reader, check, () -> null, seconds, "newest pages");
-      run.say("having the messages edited, answered and reacted to");
-      history.change(database);
-      read(run, reader, check, anywhere, warmUp, "warming up");
-      Histogram changed = read(run, reader, check, anywhere, seconds, "changed messages");
-      List<Figure> figures = new ArrayList<>();
+      Histogram changed = new Histogram(3);
+      if (moved.isEmpty()) {
+        run.say("having the messages edited, answered and reacted to");
+        history.change(database);
+        read(run, reader, check, anywhere, warmUp, "warming up");
+        changed = read(run, reader, check, anywhere, seconds, "changed messages");
+      }
+      List<Figure> figures = new ArrayList<>(moved);
       figures.add(Figure.more("messages", "messages", (double) history.messages(), ""));
       figures.add(Figure.more("room", "in the room", (double) history.largeRoomMessages(), ""));
       figures(figures, "random", "random page", places);
       figures(figures, "newest", "newest page", newest);
-      figures(figures, "changed", "page of changed messages", changed);
+      if (moved.isEmpty()) {
+        figures(figures, "changed", "page of changed messages", changed);
+      }
       double inServer = 1000 * after.quantileSince(before, SERVER_HISTOGRAM, 0.99);
       if (!Double.isNaN(inServer)) {
         figures.add(Figure.less("server_p99", "random page p99 in the server", inServer, "ms"));
@@ -171,13 +191,15 @@ public final class HistoryScenario implements Scenario {
   }
 
   private static Table table(Histogram places, Histogram newest, Histogram changed) {
+    List<List<String>> rows =
+        new ArrayList<>(List.of(row("random places", places), row("newest", newest)));
+    if (changed.getTotalCount() > 0) {
+      rows.add(row("random places, with reactions and threads", changed));
+    }
     return new Table(
         "Pages of %d, by the client's clock, ms".formatted(PAGE),
         List.of("", "pages", "p50", "p95", "p99", "p99.9", "max"),
-        List.of(
-            row("random places", places),
-            row("newest", newest),
-            row("random places, with reactions and threads", changed)));
+        rows);
   }
 
   private static List<String> row(String name, Histogram micros) {

@@ -1,10 +1,12 @@
 package io.kodama.bench.target;
 
 import io.kodama.client.http.KodamaApi;
+import io.kodama.local.HistoryStore;
 import io.kodama.local.KodamaProcess;
 import io.kodama.local.LocalCluster;
 import io.kodama.local.Part;
 import io.kodama.local.ServerProgram;
+import io.kodama.local.Wiring;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -55,6 +57,7 @@ public final class Target implements AutoCloseable {
   private final String apiKey;
   private final List<Part> parts;
   private final @Nullable Supplier<Database> database;
+  private final @Nullable Runnable historyMove;
   private final Runnable starting;
   private final AutoCloseable ending;
   private final HttpClient http = HttpClient.newHttpClient();
@@ -67,6 +70,7 @@ public final class Target implements AutoCloseable {
       String apiKey,
       List<Part> parts,
       @Nullable Supplier<Database> database,
+      @Nullable Runnable historyMove,
       Runnable starting,
       AutoCloseable ending) {
     this.name = name;
@@ -76,6 +80,7 @@ public final class Target implements AutoCloseable {
     this.apiKey = apiKey;
     this.parts = List.copyOf(parts);
     this.database = database;
+    this.historyMove = historyMove;
     this.starting = starting;
     this.ending = ending;
   }
@@ -93,6 +98,7 @@ public final class Target implements AutoCloseable {
         key,
         List.of(process),
         () -> Database.embedded(folder.resolve("data")),
+        null,
         process::start,
         process);
   }
@@ -101,12 +107,19 @@ public final class Target implements AutoCloseable {
    * A cluster in that folder: gateways, two workers, two API servers, RabbitMQ, Redis, PostgreSQL
    * and Nginx.
    *
+   * @param history what keeps most messages; a Cassandra comes on top of everything else
    * @param throughNginx whether clients connect through it, or to the gateways directly
    */
   public static Target cluster(
-      Path folder, ServerProgram program, int gateways, boolean throughNginx) {
+      Path folder,
+      ServerProgram program,
+      int gateways,
+      HistoryStore history,
+      boolean throughNginx) {
     String key = newKey();
-    LocalCluster cluster = LocalCluster.temporary(folder, program, 1, gateways, settings(key));
+    LocalCluster cluster =
+        LocalCluster.temporary(
+            folder, program, 1, gateways, history.cassandraNodes(), settings(key), Wiring.DIRECT);
     URI api = URI.create(cluster.apiUrl());
     List<URI> direct = cluster.gatewayUrls().stream().map(URI::create).toList();
     List<URI> metrics = new ArrayList<>();
@@ -116,13 +129,15 @@ public final class Target implements AutoCloseable {
       }
     }
     return new Target(
-        throughNginx ? "cluster through Nginx" : "cluster",
+        (throughNginx ? "cluster through Nginx" : "cluster")
+            + (history == HistoryStore.CASSANDRA ? " with Cassandra" : ""),
         api,
         throughNginx ? List.of(api) : direct,
         metrics,
         key,
         cluster.parts(),
         () -> new Database(cluster.postgres().jdbcUrl(), cluster.postgres().user(), ""),
+        history == HistoryStore.CASSANDRA ? cluster::moveHistoryToCassandra : null,
         cluster::up,
         cluster);
   }
@@ -139,7 +154,16 @@ public final class Target implements AutoCloseable {
    */
   public static Target at(URI url, List<URI> gateways, String apiKey) {
     return new Target(
-        url.toString(), url, gateways, List.of(url), apiKey, List.of(), null, () -> {}, () -> {});
+        url.toString(),
+        url,
+        gateways,
+        List.of(url),
+        apiKey,
+        List.of(),
+        null,
+        null,
+        () -> {},
+        () -> {});
   }
 
   /** Starts it unless it runs already; blocks until it answers. */
@@ -250,6 +274,11 @@ public final class Target implements AutoCloseable {
   /** The database of a server that the tool started and that runs; of no other. */
   public Optional<Database> database() {
     return Optional.ofNullable(database).map(Supplier::get);
+  }
+
+  /** Brings what was written into the database to where most messages lie, if that is elsewhere. */
+  public Optional<Runnable> historyMove() {
+    return Optional.ofNullable(historyMove);
   }
 
   /** Each API server by itself, or the one address there is. */

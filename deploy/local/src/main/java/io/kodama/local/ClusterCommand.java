@@ -52,6 +52,12 @@ final class ClusterCommand {
                       + " PostgreSQL with standbys")
           @Nullable Boolean ha,
       @Option(names = "--rabbit-nodes", paramLabel = "1|3") @Nullable Integer rabbitNodes,
+      @Option(
+              names = "--store",
+              paramLabel = "postgres|cassandra",
+              description = "what keeps the text of most messages")
+          @Nullable HistoryStore store,
+      @Option(names = "--cassandra-nodes", paramLabel = "1|3") @Nullable Integer cassandraNodes,
       @Option(names = "--gateways", paramLabel = "N") @Nullable Integer gateways,
       @Option(names = "--workers", paramLabel = "N") @Nullable Integer workers,
       @Option(names = "--apis", paramLabel = "N") @Nullable Integer apis,
@@ -74,6 +80,8 @@ final class ClusterCommand {
     boolean asked =
         ha != null
             || rabbitNodes != null
+            || store != null
+            || cassandraNodes != null
             || gateways != null
             || workers != null
             || apis != null
@@ -92,7 +100,9 @@ final class ClusterCommand {
                 workers, before.map(p -> p.sizes().workers()).orElse(usual.workers())),
             Objects.requireNonNullElse(
                 apis, before.map(p -> p.sizes().apis()).orElse(usual.apis())),
-            spares);
+            spares,
+            cassandraNodes(
+                store, cassandraNodes, before.map(p -> p.sizes().cassandraNodes()).orElse(0)));
     int base =
         Objects.requireNonNullElse(
             portBase, before.map(ClusterPlan::apiPort).orElse(ClusterPlan.DEFAULT_PORT_BASE));
@@ -124,6 +134,20 @@ final class ClusterCommand {
         .forEach(url -> out().printf("Alarms    %s/alerts%n", url));
     out().printf("Stop it with: ./kodama cluster down%n");
     return 0;
+  }
+
+  private static int cassandraNodes(
+      @Nullable HistoryStore store, @Nullable Integer asked, int nodesBefore) {
+    if (store == HistoryStore.POSTGRES && asked != null) {
+      throw new LocalFailure("--cassandra-nodes is for --store cassandra");
+    }
+    if (asked != null && nodesBefore != 0 && asked != nodesBefore) {
+      throw new LocalFailure("the messages of this cluster lie on so many nodes: " + nodesBefore);
+    }
+    return store == HistoryStore.POSTGRES
+        ? 0
+        : Objects.requireNonNullElse(
+            asked, Math.max(nodesBefore, store == null ? 0 : store.cassandraNodes()));
   }
 
   private void refuseWhileRunning(ClusterPlan before) {

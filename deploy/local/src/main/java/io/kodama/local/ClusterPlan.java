@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param s3 where files lie
  * @param settings further settings of the servers, by key
  * @param spares what stands ready when a service is lost; none in the usual cluster
+ * @param cassandra where plain messages lie; none where PostgreSQL has them
  */
 record ClusterPlan(
     int apiPort,
@@ -32,7 +33,8 @@ record ClusterPlan(
     int s3,
     List<RabbitNode.Ports> rabbit,
     Map<String, String> settings,
-    Spares spares) {
+    Spares spares,
+    List<CassandraNode.Ports> cassandra) {
 
   /** The two ports that people know, and the rest out of the way of everybody's standard ports. */
   static final int DEFAULT_PORT_BASE = 8080;
@@ -48,7 +50,8 @@ record ClusterPlan(
   private static final ObjectMapper JSON = new ObjectMapper();
 
   ClusterPlan {
-    // A plan of an earlier version has neither.
+    // A plan of an earlier version has none of these.
+    cassandra = Objects.requireNonNullElse(cassandra, List.of());
     spares = Objects.requireNonNullElse(spares, Spares.NONE);
     s3 = s3 == 0 ? postgres + S3_AFTER_POSTGRES : s3;
   }
@@ -67,8 +70,8 @@ record ClusterPlan(
 
   /**
    * Ports from a base: API and WebSocket at it, UI after it, and from ten on gateways, workers, API
-   * servers, Redis, PostgreSQL, epmd, their spares, the store of files and RabbitMQ, ten apart.
-   * From the default base: 8080, 3000 and 18090 upward.
+   * servers, Redis, PostgreSQL, epmd, their spares, the store of files, RabbitMQ and Cassandra, ten
+   * apart. From the default base: 8080, 3000 and 18090 upward.
    */
   static ClusterPlan fromBase(int base, Sizes sizes, Map<String, String> settings) {
     boolean standard = base == DEFAULT_PORT_BASE;
@@ -89,7 +92,10 @@ record ClusterPlan(
         settings,
         sizes.ha()
             ? new Spares(ports(inner + 73, 1), ports(inner + 76, 3), ports(inner + 74, 2))
-            : Spares.NONE);
+            : Spares.NONE,
+        IntStream.range(0, sizes.cassandraNodes())
+            .mapToObj(i -> new CassandraNode.Ports(inner + 83 + i, inner + 93 + i))
+            .toList());
   }
 
   /**
@@ -125,12 +131,13 @@ record ClusterPlan(
         Programs.freePort(),
         RabbitNode.freePorts(sizes.rabbitNodes()),
         settingsOfNew(settings, sizes),
-        sizes.ha() ? new Spares(free(1), free(3), free(2)) : Spares.NONE);
+        sizes.ha() ? new Spares(free(1), free(3), free(2)) : Spares.NONE,
+        CassandraNode.freePorts(sizes.cassandraNodes()));
   }
 
   /** The same with other numbers of servers; those that stay keep their ports. */
   ClusterPlan scaled(int gatewayCount, int workerCount, int apiCount) {
-    Sizes checked = new Sizes(rabbit.size(), gatewayCount, workerCount, apiCount, sizes().ha());
+    Sizes checked = sizes().withServers(gatewayCount, workerCount, apiCount);
     return new ClusterPlan(
         apiPort,
         uiPort,
@@ -143,7 +150,8 @@ record ClusterPlan(
         s3,
         rabbit,
         settings,
-        spares);
+        spares,
+        cassandra);
   }
 
   private List<Integer> scaled(List<Integer> ports, int count) {
@@ -182,7 +190,12 @@ record ClusterPlan(
 
   Sizes sizes() {
     return new Sizes(
-        rabbit.size(), gateways.size(), workers.size(), apis.size(), !spares.equals(Spares.NONE));
+        rabbit.size(),
+        gateways.size(),
+        workers.size(),
+        apis.size(),
+        !spares.equals(Spares.NONE),
+        cassandra.size());
   }
 
   /** Of the one that is used at first, then its replica. */
@@ -203,7 +216,8 @@ record ClusterPlan(
             workers.stream(),
             apis.stream(),
             spares.all(),
-            rabbit.stream().flatMap(p -> Stream.of(p.amqp(), p.distribution())))
+            rabbit.stream().flatMap(p -> Stream.of(p.amqp(), p.distribution())),
+            cassandra.stream().flatMap(p -> Stream.of(p.cql(), p.storage())))
         .flatMap(ports -> ports);
   }
 
@@ -220,18 +234,27 @@ record ClusterPlan(
    *
    * @param rabbitNodes 1 or 3
    * @param ha whether Redis and PostgreSQL have spares
+   * @param cassandraNodes 0, 1 or 3
    */
-  record Sizes(int rabbitNodes, int gateways, int workers, int apis, boolean ha) {
+  record Sizes(
+      int rabbitNodes, int gateways, int workers, int apis, boolean ha, int cassandraNodes) {
 
-    static final Sizes DEFAULT = new Sizes(1, 2, 2, 2, false);
+    static final Sizes DEFAULT = new Sizes(1, 2, 2, 2, false, 0);
 
     Sizes {
       if (rabbitNodes != 1 && rabbitNodes != 3) {
         throw new LocalFailure("--rabbit-nodes must be 1 or 3, not " + rabbitNodes);
       }
+      if (cassandraNodes != 0 && cassandraNodes != 1 && cassandraNodes != 3) {
+        throw new LocalFailure("--cassandra-nodes must be 1 or 3, not " + cassandraNodes);
+      }
       within("--gateways", gateways);
       within("--workers", workers);
       within("--apis", apis);
+    }
+
+    Sizes withServers(int someGateways, int someWorkers, int someApis) {
+      return new Sizes(rabbitNodes, someGateways, someWorkers, someApis, ha, cassandraNodes);
     }
 
     private static void within(String flag, int value) {

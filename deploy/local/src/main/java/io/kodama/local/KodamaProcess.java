@@ -101,10 +101,10 @@ public final class KodamaProcess extends Part {
   }
 
   /** Runs another command of the server to its end. */
-  static void run(ServerProgram program, String... arguments) {
+  static void run(ServerProgram program, Duration patience, String... arguments) {
     List<String> command = java(program, List.of());
     command.addAll(List.of(arguments));
-    Programs.output(Duration.ofMinutes(3), Map.of(), command.toArray(String[]::new));
+    Programs.output(patience, Map.of(), command.toArray(String[]::new));
   }
 
   private static List<String> java(ServerProgram program, List<String> flags) {

@@ -3,6 +3,7 @@ package io.kodama.local;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -59,6 +60,7 @@ public final class LocalCluster implements AutoCloseable {
       redisGroup = null;
       postgresGroup = null;
     }
+    services.addAll(CassandraNode.of(this.folder, plan.cassandra()));
     s3 = new S3Server("s3", this.folder.resolve("s3"), plan.s3());
     if (S3Server.isIncluded()) {
       services.add(s3);
@@ -99,8 +101,25 @@ public final class LocalCluster implements AutoCloseable {
       int rabbitNodes,
       int gateways,
       Map<String, String> settings) {
-    ClusterPlan.Sizes sizes = new ClusterPlan.Sizes(rabbitNodes, gateways, 2, 2, false);
-    return temporary(folder, program, sizes, settings, Wiring.DIRECT);
+    return temporary(folder, program, rabbitNodes, gateways, 0, settings, Wiring.DIRECT);
+  }
+
+  /**
+   * The same with something between its servers and services.
+   *
+   * @param cassandraNodes 1 or 3; 0 where PostgreSQL keeps all messages
+   */
+  public static LocalCluster temporary(
+      Path folder,
+      ServerProgram program,
+      int rabbitNodes,
+      int gateways,
+      int cassandraNodes,
+      Map<String, String> settings,
+      Wiring wiring) {
+    ClusterPlan.Sizes sizes =
+        new ClusterPlan.Sizes(rabbitNodes, gateways, 2, 2, false, cassandraNodes);
+    return temporary(folder, program, sizes, settings, wiring);
   }
 
   /**
@@ -109,19 +128,8 @@ public final class LocalCluster implements AutoCloseable {
    */
   public static LocalCluster highlyAvailable(
       Path folder, ServerProgram program, Map<String, String> settings) {
-    ClusterPlan.Sizes sizes = new ClusterPlan.Sizes(3, 2, 1, 1, true);
+    ClusterPlan.Sizes sizes = new ClusterPlan.Sizes(3, 2, 1, 1, true, 0);
     return temporary(folder, program, sizes, settings, Wiring.DIRECT);
-  }
-
-  /** The same with something between its servers and services. */
-  public static LocalCluster temporary(
-      Path folder,
-      ServerProgram program,
-      int rabbitNodes,
-      Map<String, String> settings,
-      Wiring wiring) {
-    ClusterPlan.Sizes sizes = new ClusterPlan.Sizes(rabbitNodes, 2, 2, 2, false);
-    return temporary(folder, program, sizes, settings, wiring);
   }
 
   private static LocalCluster temporary(
@@ -200,7 +208,10 @@ public final class LocalCluster implements AutoCloseable {
 
   private Wiring.Services servicePorts() {
     return new Wiring.Services(
-        plan.redis(), plan.postgres(), plan.rabbit().stream().map(RabbitNode.Ports::amqp).toList());
+        plan.redis(),
+        plan.postgres(),
+        plan.rabbit().stream().map(RabbitNode.Ports::amqp).toList(),
+        plan.cassandra().stream().map(CassandraNode.Ports::cql).toList());
   }
 
   /** Brings up whatever does not run, and waits until all answers. */
@@ -244,9 +255,21 @@ public final class LocalCluster implements AutoCloseable {
     database.admitServers();
     KodamaProcess.run(
         program,
+        Duration.ofMinutes(3),
         "migrate",
         "--config=" + folder.resolve("kodama.yaml"),
         "--db.user=" + database.user());
+  }
+
+  /** Brings the messages that lie in PostgreSQL to Cassandra, while the servers run. */
+  public void moveHistoryToCassandra() {
+    KodamaProcess.run(
+        program,
+        Duration.ofHours(2),
+        "history",
+        "move",
+        "--to=cassandra",
+        "--config=" + folder.resolve("kodama.yaml"));
   }
 
   /** Stops everything, clients' side first. Data stay. */
@@ -441,6 +464,13 @@ public final class LocalCluster implements AutoCloseable {
         "redis.url", redisGroup == null ? "redis://127.0.0.1:" + plan.redis() : redisGroup.uri());
     values.put(
         "rabbit.urls", rabbits().stream().map(RabbitNode::uri).collect(Collectors.joining(",")));
+    if (!plan.cassandra().isEmpty()) {
+      values.put(
+          "cassandra.nodes",
+          plan.cassandra().stream()
+              .map(node -> "127.0.0.1:" + node.cql())
+              .collect(Collectors.joining(",")));
+    }
     // For servers that are led elsewhere too: addresses on their command lines name no user.
     values.put("redis.user", "kodama");
     values.put("redis.password", RedisServer.PASSWORD);

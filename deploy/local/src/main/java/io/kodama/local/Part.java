@@ -35,6 +35,7 @@ public abstract class Part implements AutoCloseable {
   private final Path folder;
   private final ProcessFile processFile;
   private @Nullable Process started;
+  private boolean isRetired;
 
   Part(String name, String kind, Path folder) {
     this.name = name;
@@ -111,8 +112,19 @@ public abstract class Part implements AutoCloseable {
     awaitReady();
   }
 
+  /**
+   * Lets nobody start it any more, so that what stops it now stops it for good. Waits for somebody
+   * who is starting it.
+   */
+  public final synchronized void retire() {
+    isRetired = true;
+  }
+
   /** Starts it unless it runs, without waiting. */
-  public final void launch() {
+  public final synchronized void launch() {
+    if (isRetired) {
+      throw new LocalFailure(name + " is not to run any more");
+    }
     if (isRunning()) {
       return;
     }

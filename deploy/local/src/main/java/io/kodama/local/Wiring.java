@@ -12,8 +12,12 @@ public interface Wiring {
   /** Nothing: every server uses the services directly. */
   Wiring DIRECT = (server, services) -> List.of();
 
-  /** The loopback ports of the services. */
-  record Services(int redis, int postgres, List<Integer> rabbit) {}
+  /**
+   * The loopback ports of the services.
+   *
+   * @param cassandra empty where there is none
+   */
+  record Services(int redis, int postgres, List<Integer> rabbit, List<Integer> cassandra) {}
 
   /**
    * Arguments of a server that lead it elsewhere.

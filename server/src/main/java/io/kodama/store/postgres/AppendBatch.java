@@ -61,9 +61,23 @@ final class AppendBatch {
 
   /** One outcome for each, in order. */
   List<AppendOutcome> append(List<Draft> drafts) throws SQLException {
+    decide(distinct(drafts));
+    return outcomes(drafts, decided);
+  }
+
+  /** Those that come first of each message. */
+  static List<Draft> distinct(List<Draft> drafts) {
     Map<MessageKey, Draft> distinct = new LinkedHashMap<>();
     drafts.forEach(draft -> distinct.putIfAbsent(MessageKey.of(draft), draft));
-    decide(List.copyOf(distinct.values()));
+    return List.copyOf(distinct.values());
+  }
+
+  /**
+   * One for each draft, in order.
+   *
+   * @param decided what became of the distinct ones; nothing of those whose sender was no member
+   */
+  static List<AppendOutcome> outcomes(List<Draft> drafts, Map<MessageKey, AppendOutcome> decided) {
     List<AppendOutcome> outcomes = new ArrayList<>(drafts.size());
     for (Draft draft : drafts) {
       MessageKey key = MessageKey.of(draft);
@@ -139,7 +153,7 @@ final class AppendBatch {
     statement.setTexts("contents", drafts, Draft::content);
   }
 
-  private static Message message(Draft draft, MessageId id, long seq) {
+  static Message message(Draft draft, MessageId id, long seq) {
     return new Message(
         draft.roomId(),
         seq,
@@ -151,7 +165,7 @@ final class AppendBatch {
         timestamp(draft));
   }
 
-  private static Instant timestamp(Draft draft) {
+  static Instant timestamp(Draft draft) {
     return draft.acceptedAt().truncatedTo(ChronoUnit.MILLIS);
   }
 

@@ -68,6 +68,7 @@ final class ChangeBatch {
   private record Turned(long rev, boolean on) {}
 
   private final Connection connection;
+  private final @Nullable Plain plain;
   private final Map<RoomId, Long> revs = new HashMap<>();
   private final Map<Place, Message> messages = new HashMap<>();
   private final Map<RoomId, Integer> pins = new HashMap<>();
@@ -82,8 +83,12 @@ final class ChangeBatch {
   /** Threads that lost answers, and which. */
   private final Map<Place, Set<Long>> shrunk = new HashMap<>();
 
-  ChangeBatch(Connection connection) {
+  /**
+   * @param plain null where all messages lie in the database
+   */
+  ChangeBatch(Connection connection, @Nullable Plain plain) {
     this.connection = connection;
+    this.plain = plain;
   }
 
   List<Outcome> apply(List<Wanted> all) throws SQLException {
@@ -231,6 +236,10 @@ final class ChangeBatch {
                       row.getString(4))));
       results.next(row -> pins.put(new RoomId(row.getLong(1)), row.getInt(2)));
       names.read(results);
+    }
+    if (plain != null) {
+      places.removeAll(messages.keySet());
+      plain.arrivals().bringIn(connection, places).forEach(m -> messages.put(Place.of(m), m));
     }
   }
 

@@ -137,6 +137,27 @@ final class DetailBatch {
     files.read(results);
   }
 
+  /** Messages that are answered and not known: they are not here, or come with this batch. */
+  Set<Place> unknown() {
+    Set<Place> unknown = new HashSet<>(answered);
+    unknown.removeAll(known.keySet());
+    return unknown;
+  }
+
+  /** Makes a plain message known that may be answered. */
+  void note(Message plain) {
+    Place place = Place.of(plain);
+    known.put(place, new Answered(false, place));
+    beginners.put(place, plain.userId());
+  }
+
+  /** Messages of the batch that are more than their text, or begin a thread. */
+  Set<Place> detailed() {
+    Set<Place> places = new HashSet<>(threadRevs.keySet());
+    rows.forEach(row -> places.add(Place.of(row.message())));
+    return places;
+  }
+
   /**
    * Completes a message that was stored, and notes what follows from it. Called for all of the
    * batch, those of a room in their order.

@@ -2,6 +2,7 @@ package io.kodama.store.postgres;
 
 import io.kodama.message.Message;
 import io.kodama.message.RoomId;
+import io.kodama.store.MessagePlace;
 import java.sql.SQLException;
 import java.util.Collection;
 
@@ -10,6 +11,10 @@ record Place(RoomId room, long seq) {
 
   static Place of(Message message) {
     return new Place(message.roomId(), message.seq());
+  }
+
+  static Place of(MessagePlace place) {
+    return new Place(place.roomId(), place.seq());
   }
 
   /** Hands places to a statement, as two lists. */

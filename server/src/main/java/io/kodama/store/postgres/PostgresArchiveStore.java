@@ -74,6 +74,10 @@ public final class PostgresArchiveStore implements ArchiveStore {
 
   @Override
   public Piece<Message> written(Room room, @Nullable UserId writer, long from) {
+    Plain plain = database.plain();
+    if (plain != null) {
+      return written(plain, room, writer, from);
+    }
     long upTo = from + WINDOW;
     List<Message> found =
         database.autocommit(
@@ -90,6 +94,21 @@ public final class PostgresArchiveStore implements ArchiveStore {
             });
     long reached = found.size() == AT_ONCE ? found.getLast().seq() : upTo;
     return new Piece<>(found, reached < room.lastSeq() ? reached : null);
+  }
+
+  private static Piece<Message> written(
+      Plain plain, Room room, @Nullable UserId writer, long from) {
+    Part part =
+        plain
+            .rows()
+            .read(List.of(Part.Asked.first(room.roomId(), from, room.lastSeq(), AT_ONCE)))
+            .getFirst();
+    List<Message> found =
+        part.messages().stream()
+            .filter(message -> !message.isDeleted())
+            .filter(message -> writer == null || message.userId().equals(writer))
+            .toList();
+    return new Piece<>(found, part.messages().size() == AT_ONCE ? part.upTo() : null);
   }
 
   @Override

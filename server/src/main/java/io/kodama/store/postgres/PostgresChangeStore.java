@@ -39,7 +39,8 @@ public final class PostgresChangeStore implements ChangeStore {
         ? List.of()
         : database.transact(
             "change " + changes.size() + " messages",
-            connection -> new ChangeBatch(connection).apply(changes));
+            connection ->
+                new ChangeBatch(connection, database.plainInTransaction()).apply(changes));
   }
 
   @Override

@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.kodama.config.DbConfig;
 import io.kodama.runtime.HostLookup;
+import io.kodama.store.PlainMessageStore;
 import io.kodama.store.StoreUnavailableException;
 import io.kodama.store.UnstorableException;
 import io.kodama.telemetry.Metrics;
@@ -48,11 +49,15 @@ public final class PostgresDatabase implements AutoCloseable {
    */
   private static final Duration IDLE_IN_TRANSACTION = Duration.ofSeconds(5);
 
+  /** For another store, while a session holds locks here. */
+  static final Duration PATIENCE_IN_TRANSACTION = IDLE_IN_TRANSACTION.minusSeconds(1);
+
   private final DbConfig config;
   private final HikariDataSource pool;
   private final ReadinessProbe probe;
   private volatile @Nullable Sweeper sweeper;
   private volatile @Nullable Standby standby;
+  private volatile @Nullable Plain plain;
 
   /** Opens the pool; the database need not answer yet. */
   public PostgresDatabase(DbConfig config) {
@@ -80,6 +85,38 @@ public final class PostgresDatabase implements AutoCloseable {
    */
   public void readFrom(DbConfig standbyConfig, Metrics metrics) {
     standby = new Standby(standbyConfig, this::written, metrics);
+  }
+
+  /**
+   * Has plain messages lie in a store of their own from now on, which is closed with this database.
+   * To be said before the first question about messages.
+   *
+   * @param takesNew whether new ones go there too; otherwise what lies there is only read
+   */
+  public void keepPlainMessagesIn(PlainMessageStore store, boolean takesNew) {
+    plain = Plain.of(this, store, takesNew);
+  }
+
+  /** Whether some messages may lie in such a store: without it the history has holes. */
+  public boolean needsPlainStore() {
+    return autocommit(
+        "look whether messages lie elsewhere",
+        connection -> {
+          try (Query statement = Sql.of("plain", "is_used").on(connection)) {
+            return statement.one(row -> row.getBoolean(1)).orElseThrow();
+          }
+        });
+  }
+
+  /** Null where all messages lie here. */
+  @Nullable Plain plain() {
+    return plain;
+  }
+
+  /** The same for one transaction. */
+  @Nullable Plain plainInTransaction() {
+    Plain elsewhere = plain;
+    return elsewhere == null ? null : elsewhere.hurried();
   }
 
   private long written() {
@@ -197,6 +234,10 @@ public final class PostgresDatabase implements AutoCloseable {
     if (reading != null) {
       reading.close();
     }
+    Plain elsewhere = plain;
+    if (elsewhere != null) {
+      elsewhere.store().close();
+    }
     probe.close();
     pool.close();
   }
@@ -286,6 +327,10 @@ public final class PostgresDatabase implements AutoCloseable {
   private <T> T inTransaction(Work<T> work) throws SQLException {
     try (Connection connection = pool.getConnection()) {
       try {
+        Plain elsewhere = plain;
+        if (elsewhere != null) {
+          elsewhere.numbers().begin(connection);
+        }
         T result = work.run(connection);
         connection.commit();
         return result;

@@ -5,6 +5,7 @@ import io.kodama.message.RoomId;
 import io.kodama.message.RoomType;
 import io.kodama.message.UserId;
 import io.kodama.store.ImportStore;
+import io.kodama.store.MessagePlace;
 import io.kodama.store.RoomStore.NewRoom;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -143,6 +144,22 @@ public final class PostgresImportStore implements ImportStore {
 
   @Override
   public Map<Long, Integer> countFiles(RoomId room, Collection<Long> seqs) {
+    Map<Long, Integer> counted = countFilesHere(room, seqs);
+    Plain plain = database.plain();
+    if (plain != null && counted.size() < seqs.size()) {
+      List<MessagePlace> others =
+          seqs.stream()
+              .filter(seq -> !counted.containsKey(seq))
+              .map(seq -> new MessagePlace(room, seq))
+              .toList();
+      plain.rows().at(others).values().stream()
+          .filter(message -> !message.isDeleted())
+          .forEach(message -> counted.put(message.seq(), message.files().size()));
+    }
+    return counted;
+  }
+
+  private Map<Long, Integer> countFilesHere(RoomId room, Collection<Long> seqs) {
     return database.autocommit(
         "count files of messages",
         connection -> {
@@ -156,11 +173,22 @@ public final class PostgresImportStore implements ImportStore {
         });
   }
 
+  /** Something happens with messages that may lie elsewhere. */
+  private void keep(Connection connection, RoomId room, Collection<Long> seqs) throws SQLException {
+    Plain plain = database.plainInTransaction();
+    if (plain != null) {
+      plain.arrivals().keep(connection, seqs.stream().map(seq -> new Place(room, seq)).toList());
+    }
+  }
+
   @Override
   public boolean addFiles(RoomId room, long seq, List<FileId> files, String standIn) {
     return database.transact(
         "add files to a message",
-        connection -> LateFiles.add(connection, new Place(room, seq), files, standIn));
+        connection -> {
+          keep(connection, room, List.of(seq));
+          return LateFiles.add(connection, new Place(room, seq), files, standIn);
+        });
   }
 
   @Override
@@ -340,13 +368,16 @@ public final class PostgresImportStore implements ImportStore {
   @Override
   public void markEdited(RoomId room, Map<Long, Instant> times) {
     List<Entry<Long, Instant>> pairs = List.copyOf(times.entrySet());
-    database.write(
+    database.transact(
         "mark edited messages of an import",
-        MARK_EDITED,
-        statement -> {
-          statement.set("room_id", room.value());
-          statement.setLongs("seqs", pairs, Entry::getKey);
-          statement.setTimes("times", pairs, Entry::getValue);
+        connection -> {
+          keep(connection, room, times.keySet());
+          try (Query statement = MARK_EDITED.on(connection)) {
+            statement.set("room_id", room.value());
+            statement.setLongs("seqs", pairs, Entry::getKey);
+            statement.setTimes("times", pairs, Entry::getValue);
+            return statement.update();
+          }
         });
   }
 

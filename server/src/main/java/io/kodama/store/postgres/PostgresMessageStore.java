@@ -13,6 +13,7 @@ import io.kodama.store.MessageStore;
 import io.kodama.store.PageRange;
 import io.kodama.store.RoomHead;
 import io.kodama.store.Selection;
+import io.kodama.store.StoreUnavailableException;
 import io.kodama.store.UnstorableException;
 import io.kodama.store.postgres.PostgresDatabase.Work;
 import java.sql.ResultSet;
@@ -22,12 +23,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Messages on PostgreSQL. */
 public final class PostgresMessageStore implements MessageStore {
@@ -67,9 +70,53 @@ public final class PostgresMessageStore implements MessageStore {
       return List.of();
     }
     drafts.forEach(PostgresMessageStore::requireText);
-    return database.transact(
-        "append " + drafts.size() + " drafts",
-        connection -> new AppendBatch(connection, ids, waits).append(drafts));
+    Plain plain = database.plain();
+    return plain == null
+        ? database.transact(
+            "append " + drafts.size() + " drafts",
+            connection -> new AppendBatch(connection, ids, waits).append(drafts))
+        : append(plain, drafts, waits);
+  }
+
+  /**
+   * In one transaction, or in several while the other store is slow. When one of these fails, those
+   * before it stand: whoever calls again with the same batch finds them as repeats.
+   */
+  private List<AppendOutcome> append(Plain plain, List<Draft> drafts, boolean waits) {
+    List<AppendOutcome> outcomes = new ArrayList<>(drafts.size());
+    int atOnce = Math.min(drafts.size(), plain.pace().most());
+    while (outcomes.size() < drafts.size()) {
+      int from = outcomes.size();
+      int to = Math.min(drafts.size(), from + atOnce);
+      outcomes.addAll(appendAtOnce(plain, drafts.subList(from, to), waits));
+    }
+    plain.pace().succeeded(atOnce);
+    return outcomes;
+  }
+
+  private List<AppendOutcome> appendAtOnce(Plain plain, List<Draft> drafts, boolean waits) {
+    Set<RoomId> written = new HashSet<>();
+    boolean isCommitted = false;
+    try {
+      List<AppendOutcome> outcomes =
+          database.transact(
+              "append " + drafts.size() + " drafts",
+              connection ->
+                  new PlainAppend(connection, plain.hurried(), ids, waits, written::addAll)
+                      .append(drafts));
+      isCommitted = true;
+      return outcomes;
+    } catch (StoreUnavailableException e) {
+      boolean wasHeldUp = !waits && written.isEmpty(); // by somebody who held a room
+      if (!wasHeldUp) {
+        plain.pace().failed(drafts.size());
+      }
+      throw e;
+    } finally {
+      if (!isCommitted) {
+        plain.unsettled().addAll(written);
+      }
+    }
   }
 
   /** The driver would store a question mark for half a surrogate pair, without a word. */
@@ -87,6 +134,10 @@ public final class PostgresMessageStore implements MessageStore {
 
   @Override
   public MessagePage page(RoomId room, PageRange range, int limit, RoomHead known) {
+    Plain plain = database.plain();
+    if (plain != null) {
+      return new PlainPages(plain.rows()).page(room, range, limit, known);
+    }
     return switch (range) {
       case PageRange.After(long after) -> pageAfter(room, after, Long.MAX_VALUE, limit, known);
       case PageRange.Before(long before) -> pageBefore(room, before, limit, known);
@@ -148,6 +199,14 @@ public final class PostgresMessageStore implements MessageStore {
   public List<Message> run(RoomId room, long fromSeq, long toSeq, int limit) {
     long from = Math.max(1, fromSeq);
     long length = Math.min(limit, toSeq - from + 1);
+    Plain plain = database.plain();
+    if (plain != null && length > 0) {
+      return plain
+          .rows()
+          .read(List.of(Part.Asked.first(room, from - 1, toSeq, limit)))
+          .getFirst()
+          .messages();
+    }
     return length <= 0
         ? List.of()
         : database
@@ -206,6 +265,12 @@ public final class PostgresMessageStore implements MessageStore {
     if (keys.isEmpty()) {
       return Set.of();
     }
+    Set<MessageKey> here = storedHere(keys);
+    Plain plain = database.plain();
+    return plain == null || here.size() == keys.size() ? here : withPlain(plain, keys, here);
+  }
+
+  private Set<MessageKey> storedHere(Collection<MessageKey> keys) {
     return database.autocommit(
         "look for " + keys.size() + " messages",
         connection -> {
@@ -216,6 +281,23 @@ public final class PostgresMessageStore implements MessageStore {
             return Set.copyOf(statement.all(PostgresMessageStore::key));
           }
         });
+  }
+
+  /** Adds those that lie elsewhere, or came from there since they were looked for here. */
+  private Set<MessageKey> withPlain(
+      Plain plain, Collection<MessageKey> keys, Set<MessageKey> here) {
+    Set<MessageKey> others = new HashSet<>(keys);
+    others.removeAll(here);
+    Map<RoomId, Long> ends = new HashMap<>();
+    heads(others.stream().map(MessageKey::roomId).collect(Collectors.toSet()))
+        .forEach((room, head) -> ends.put(room, head.seq()));
+    Set<MessageKey> all = new HashSet<>(here);
+    plain.rows().find(others, ends).forEach(message -> all.add(MessageKey.of(message)));
+    others.removeAll(all);
+    if (!others.isEmpty()) {
+      all.addAll(storedHere(others));
+    }
+    return all;
   }
 
   @Override

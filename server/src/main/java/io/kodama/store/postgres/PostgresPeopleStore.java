@@ -1,5 +1,6 @@
 package io.kodama.store.postgres;
 
+import io.kodama.message.Message;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
@@ -34,6 +35,8 @@ public final class PostgresPeopleStore implements PeopleStore {
 
   /** Few enough that each transaction is over within some tens of milliseconds. */
   private static final int MESSAGES_AT_ONCE = 500;
+
+  private static final int PLACES_AT_ONCE = 1_000;
 
   private final PostgresDatabase database;
 
@@ -144,7 +147,7 @@ public final class PostgresPeopleStore implements PeopleStore {
           if (admins.equals(List.of(user))) {
             return new Removed.LastAdmin();
           }
-          Removal removal = new Removal(connection, user);
+          Removal removal = new Removal(connection, database.plainInTransaction(), user);
           List<Departure> left = removal.leaveRooms(now);
           removal.forget();
           new AuditLog(connection, by, now).add(Action.USER_REMOVED, user.toString());
@@ -156,7 +159,8 @@ public final class PostgresPeopleStore implements PeopleStore {
   public void deleteMessages(UserId user, Instant now) {
     List<RoomId> rooms =
         database.autocommit(
-            "list rooms of user " + user, connection -> new Removal(connection, user).roomsEver());
+            "list rooms of user " + user,
+            connection -> new Removal(connection, database.plainInTransaction(), user).roomsEver());
     for (RoomId room : rooms) {
       int deleted;
       do {
@@ -164,9 +168,33 @@ public final class PostgresPeopleStore implements PeopleStore {
             database.transact(
                 "delete messages of user " + user,
                 connection ->
-                    new Removal(connection, user).deleteMessages(room, MESSAGES_AT_ONCE, now));
+                    new Removal(connection, database.plainInTransaction(), user)
+                        .deleteMessages(room, MESSAGES_AT_ONCE, now));
       } while (deleted == MESSAGES_AT_ONCE);
+      Plain plain = database.plain();
+      if (plain != null) {
+        deletePlain(plain, room, user, now);
+      }
     }
+  }
+
+  /** Nothing knows where they lie: the whole room is looked through. */
+  private void deletePlain(Plain plain, RoomId room, UserId user, Instant now) {
+    Part part = Part.none(room);
+    do {
+      part =
+          plain
+              .rows()
+              .read(List.of(Part.Asked.first(room, part.upTo(), Long.MAX_VALUE, PLACES_AT_ONCE)))
+              .getFirst();
+      List<Message> messages = part.messages();
+      database.transact(
+          "delete plain messages of user " + user,
+          connection -> {
+            new Removal(connection, database.plainInTransaction(), user).delete(messages, now);
+            return true;
+          });
+    } while (part.messages().size() == PLACES_AT_ONCE);
   }
 
   /** Those who administer the server; until the transaction ends nobody else stops doing so. */

@@ -1,5 +1,6 @@
 package io.kodama.store.postgres;
 
+import io.kodama.message.Message;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
@@ -9,8 +10,10 @@ import io.kodama.store.ChangeStore.Wanted;
 import io.kodama.store.RetentionStore;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** How long messages are kept, on PostgreSQL. */
@@ -22,6 +25,8 @@ public final class PostgresRetentionStore implements RetentionStore {
   private static final Sql OVERDUE = Sql.of("retention", "overdue_rooms");
   private static final Sql TAKE_TURN = Sql.of("retention", "take_turn");
   private static final Sql OLDEST = Sql.of("retention", "oldest_messages");
+  private static final Sql EXPIRY = Sql.of("plain", "expiry_of_room");
+  private static final Sql NOTE_OLDEST = Sql.of("plain", "note_oldest");
   private static final Sql PASS = Sql.of("retention", "pass_messages");
 
   /** Few enough that who writes in the room waits for some hundredths of a second at most. */
@@ -96,13 +101,17 @@ public final class PostgresRetentionStore implements RetentionStore {
               return Step.TAKEN;
             }
           }
-          List<Oldest> over =
-              oldest(connection, room, serverDays, now).stream().takeWhile(Oldest::over).toList();
+          Plain plain = database.plainInTransaction();
+          List<Oldest> oldest =
+              plain == null
+                  ? oldest(connection, room, serverDays, now)
+                  : oldest(plain, connection, room, serverDays, now);
+          List<Oldest> over = oldest.stream().takeWhile(Oldest::over).toList();
           if (over.isEmpty()) {
             return Step.DONE;
           }
           pass(connection, room, over.getLast().seq());
-          new ChangeBatch(connection)
+          new ChangeBatch(connection, plain)
               .apply(
                   over.stream()
                       .filter(message -> !message.deleted())
@@ -132,6 +141,58 @@ public final class PostgresRetentionStore implements RetentionStore {
                   new UserId(row.getLong(2)),
                   row.getBoolean(3),
                   row.getBoolean(4)));
+    }
+  }
+
+  /**
+   * The same where plain ones lie elsewhere. The room remembers when the first was accepted that
+   * stays, so that nobody has to ask there whether it is over.
+   */
+  private static List<Oldest> oldest(
+      Plain plain, Connection connection, RoomId room, int serverDays, Instant now)
+      throws SQLException {
+    PlainArrivals.lock(connection, List.of(room));
+    Optional<Expiry> found;
+    try (Query statement = EXPIRY.on(connection)) {
+      statement.set("room_id", room.value());
+      statement.set("days", serverDays);
+      found = statement.one(row -> new Expiry(row.getLong(1), row.getInt(2)));
+    }
+    if (found.isEmpty()) {
+      return List.of();
+    }
+    Expiry expiry = found.get();
+    Part.Asked part =
+        Part.Asked.first(room, expiry.expiredSeq(), Long.MAX_VALUE, MESSAGES_AT_ONCE + 1);
+    List<Message> messages = plain.rows().read(connection, List.of(part)).getFirst().messages();
+    List<Oldest> oldest =
+        messages.stream()
+            .limit(MESSAGES_AT_ONCE)
+            .map(
+                message ->
+                    new Oldest(
+                        message.seq(),
+                        message.userId(),
+                        message.isDeleted(),
+                        expiry.isOver(message, now)))
+            .toList();
+    long over = oldest.stream().takeWhile(Oldest::over).count();
+    try (Query statement = NOTE_OLDEST.on(connection)) {
+      statement.set("room_id", room.value());
+      statement.set(
+          "oldest_at", over == messages.size() ? null : messages.get((int) over).timestamp());
+      statement.update();
+    }
+    return oldest;
+  }
+
+  /**
+   * @param days 0: what is left is kept for good
+   */
+  private record Expiry(long expiredSeq, int days) {
+
+    boolean isOver(Message message, Instant now) {
+      return days > 0 && message.timestamp().isBefore(now.minus(Duration.ofDays(days)));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.kodama.store.postgres;
 
 import io.kodama.message.EventsFrom;
+import io.kodama.message.Message;
 import io.kodama.message.Role;
 import io.kodama.message.Room;
 import io.kodama.message.RoomId;
@@ -8,6 +9,7 @@ import io.kodama.message.RoomType;
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
 import io.kodama.store.AuditStore.Action;
+import io.kodama.store.MessagePlace;
 import io.kodama.store.RoomEvent;
 import io.kodama.store.RoomHead;
 import io.kodama.store.RoomStore;
@@ -128,7 +130,39 @@ public final class PostgresRoomStore implements RoomStore {
         });
   }
 
-  private record ActiveRoom(RoomSummary summary, Instant activity) {}
+  /**
+   * @param shownSeq of the newest message that the room shows; 0 for none
+   */
+  private record ActiveRoom(RoomSummary summary, Instant activity, long shownSeq) {
+
+    MessagePlace shown() {
+      return new MessagePlace(summary.room().roomId(), shownSeq);
+    }
+
+    boolean lacksMessage() {
+      return summary.lastMessage() == null && shownSeq > 0;
+    }
+
+    ActiveRoom with(Map<MessagePlace, Message> messages) {
+      return lacksMessage()
+          ? new ActiveRoom(summary.with(messages.get(shown())), activity, shownSeq)
+          : this;
+    }
+  }
+
+  /** Adds the newest messages that lie elsewhere. */
+  private List<ActiveRoom> withPlain(List<ActiveRoom> rooms) {
+    Plain plain = database.plain();
+    List<MessagePlace> places =
+        plain == null
+            ? List.of()
+            : rooms.stream().filter(ActiveRoom::lacksMessage).map(ActiveRoom::shown).toList();
+    if (plain == null || places.isEmpty()) {
+      return rooms;
+    }
+    Map<MessagePlace, Message> messages = plain.rows().at(places);
+    return rooms.stream().map(room -> room.with(messages)).toList();
+  }
 
   @Override
   public Slice<RoomSummary> roomsOf(UserId user, String text, @Nullable String cursor, int limit) {
@@ -148,7 +182,7 @@ public final class PostgresRoomStore implements RoomStore {
               }
             });
     boolean hasMore = rows.size() > limit;
-    List<ActiveRoom> page = hasMore ? rows.subList(0, limit) : rows;
+    List<ActiveRoom> page = withPlain(hasMore ? rows.subList(0, limit) : rows);
     ActiveRoom last = hasMore ? page.getLast() : null;
     return new Slice<>(
         page.stream().map(ActiveRoom::summary).toList(),
@@ -171,7 +205,8 @@ public final class PostgresRoomStore implements RoomStore {
             unread(row, 10, PEER + 1),
             empty ? null : Rows.changedMessage(row, 10),
             directPeer),
-        Rows.instant(row, 11));
+        Rows.instant(row, 11),
+        row.getLong(PEER + 2));
   }
 
   /** What lies beyond the read marker, but for what does not count. The room comes first. */

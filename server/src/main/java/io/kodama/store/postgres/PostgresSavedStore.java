@@ -3,8 +3,11 @@ package io.kodama.store.postgres;
 import io.kodama.message.MessageId;
 import io.kodama.message.UserId;
 import io.kodama.store.Listed;
+import io.kodama.store.MessagePlace;
 import io.kodama.store.SavedStore;
 import io.kodama.store.Slice;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Saved messages on PostgreSQL. */
@@ -22,6 +25,7 @@ public final class PostgresSavedStore implements SavedStore {
 
   @Override
   public Saved save(UserId user, MessageId message) {
+    find(user, message).ifPresent(this::keep);
     return database.autocommit(
         "save message " + message,
         connection -> {
@@ -35,17 +39,40 @@ public final class PostgresSavedStore implements SavedStore {
         });
   }
 
+  /** Where a message stands that may lie elsewhere; nothing where none does. */
+  private Optional<MessagePlace> find(UserId user, MessageId message) {
+    Plain plain = database.plain();
+    return plain == null
+        ? Optional.empty()
+        : new PlainPlaces(database, plain.rows()).find(user, message);
+  }
+
+  /** Only what lies here can be saved. */
+  private void keep(MessagePlace place) {
+    Plain plain = database.plainInTransaction();
+    if (plain != null) {
+      database.transact(
+          "keep a message that is saved",
+          connection -> {
+            plain.arrivals().keep(connection, List.of(Place.of(place)));
+            return true;
+          });
+    }
+  }
+
   @Override
   public boolean unsave(UserId user, MessageId message) {
-    return database.autocommit(
-        "save message " + message + " no more",
-        connection -> {
-          try (Query statement = UNSAVE.on(connection)) {
-            statement.set("user_id", user.value());
-            statement.set("message_id", message.value());
-            return statement.one(row -> row.getLong(1)).isPresent();
-          }
-        });
+    boolean isHere =
+        database.autocommit(
+            "save message " + message + " no more",
+            connection -> {
+              try (Query statement = UNSAVE.on(connection)) {
+                statement.set("user_id", user.value());
+                statement.set("message_id", message.value());
+                return statement.one(row -> row.getLong(1)).isPresent();
+              }
+            });
+    return isHere || find(user, message).isPresent();
   }
 
   @Override

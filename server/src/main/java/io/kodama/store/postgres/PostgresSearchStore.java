@@ -3,6 +3,7 @@ package io.kodama.store.postgres;
 import io.kodama.message.Message;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
+import io.kodama.store.MessagePlace;
 import io.kodama.store.RoomHead;
 import io.kodama.store.SearchStore;
 import java.util.Collection;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,11 @@ public final class PostgresSearchStore implements SearchStore {
   private static final Sql ROOMS = Sql.of("search", "rooms_of_searcher");
   private static final Sql CALLED = Sql.of("search", "called_users");
   private static final Sql VISIBLE = Sql.of("search", "visible_messages");
+
+  private static final Sql MEMBER_OF = Sql.of("plain", "rooms_of_member");
+
+  /** As the statements have it. */
+  private static final int MOST_OF_A_RANGE = 10_000;
 
   private final PostgresDatabase database;
 
@@ -84,7 +91,18 @@ public final class PostgresSearchStore implements SearchStore {
 
   @Override
   public List<Message> messages(Collection<Range> ranges) {
-    return read(NEW, ranges);
+    Plain plain = database.plain();
+    return plain == null ? read(NEW, ranges) : read(plain, ranges);
+  }
+
+  private static List<Message> read(Plain plain, Collection<Range> ranges) {
+    List<Part.Asked> parts =
+        ranges.stream()
+            .map(
+                range ->
+                    Part.Asked.first(range.roomId(), range.after(), range.upTo(), MOST_OF_A_RANGE))
+            .toList();
+    return plain.rows().read(parts).stream().flatMap(part -> part.messages().stream()).toList();
   }
 
   @Override
@@ -146,6 +164,10 @@ public final class PostgresSearchStore implements SearchStore {
 
   @Override
   public List<Message> visible(UserId reader, List<MessagePlace> places) {
+    Plain plain = database.plain();
+    if (plain != null && !places.isEmpty()) {
+      return visible(plain, reader, places);
+    }
     return places.isEmpty()
         ? List.of()
         : database.autocommit(
@@ -158,5 +180,21 @@ public final class PostgresSearchStore implements SearchStore {
                 return statement.all(Rows::changedMessage);
               }
             });
+  }
+
+  private List<Message> visible(Plain plain, UserId reader, List<MessagePlace> places) {
+    Set<RoomId> rooms =
+        database.autocommit(
+            "read where user " + reader + " is a member",
+            connection -> {
+              try (Query statement = MEMBER_OF.on(connection)) {
+                statement.set("user_id", reader.value());
+                statement.setLongs("room_ids", places, place -> place.roomId().value());
+                return Set.copyOf(statement.all(row -> new RoomId(row.getLong(1))));
+              }
+            });
+    Map<MessagePlace, Message> messages =
+        plain.rows().at(places.stream().filter(place -> rooms.contains(place.roomId())).toList());
+    return places.stream().map(messages::get).filter(Objects::nonNull).toList();
   }
 }

@@ -7,6 +7,7 @@ import io.kodama.message.UserId;
 import io.kodama.store.Slice;
 import io.kodama.store.ThreadStore;
 import io.kodama.store.UnknownCursorException;
+import io.kodama.store.postgres.PostgresDatabase.Work;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -87,7 +88,9 @@ public final class PostgresThreadStore implements ThreadStore {
 
   @Override
   public boolean follow(RoomId room, long seq, UserId user, boolean follows) {
-    return database.autocommit(
+    return onceThere(
+        room,
+        seq,
         "follow a thread in room " + room,
         connection -> {
           try (Query statement = FOLLOW.on(connection)) {
@@ -102,7 +105,9 @@ public final class PostgresThreadStore implements ThreadStore {
 
   @Override
   public boolean read(RoomId room, long seq, UserId user, long readSeq) {
-    return database.autocommit(
+    return onceThere(
+        room,
+        seq,
         "read a thread in room " + room,
         connection -> {
           try (Query statement = READ.on(connection)) {
@@ -112,6 +117,21 @@ public final class PostgresThreadStore implements ThreadStore {
             statement.set("read_seq", readSeq);
             return statement.one(row -> row.getLong(1)).isPresent();
           }
+        });
+  }
+
+  /** Runs a statement again for which a message was not there, when it comes from elsewhere. */
+  private boolean onceThere(RoomId room, long seq, String what, Work<Boolean> statement) {
+    boolean isDone = database.autocommit(what, statement);
+    Plain plain = isDone ? null : database.plainInTransaction();
+    if (plain == null) {
+      return isDone;
+    }
+    return database.transact(
+        what,
+        connection -> {
+          plain.arrivals().keep(connection, List.of(new Place(room, seq)));
+          return statement.run(connection);
         });
   }
 }

@@ -1,5 +1,6 @@
 package io.kodama.store.postgres;
 
+import io.kodama.message.Message;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.store.ChangeStore.Change;
@@ -10,6 +11,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Takes a person's data away, on a connection. */
 final class Removal {
@@ -21,10 +23,15 @@ final class Removal {
   private static final Sql SOME_MESSAGES = Sql.of("people", "some_messages");
 
   private final Connection connection;
+  private final @Nullable Plain plain;
   private final UserId user;
 
-  Removal(Connection connection, UserId user) {
+  /**
+   * @param plain null where all messages lie in the database
+   */
+  Removal(Connection connection, @Nullable Plain plain, UserId user) {
     this.connection = connection;
+    this.plain = plain;
     this.user = user;
   }
 
@@ -67,13 +74,25 @@ final class Removal {
       statement.set("room_id", room.value());
       statement.set("user_id", user.value());
       statement.set("limit", limit);
-      deletions =
-          statement.all(
-              row ->
-                  new Wanted(
-                      room, row.getLong(1), user, new Change.Delete(), false, Instant.EPOCH, now));
+      deletions = statement.all(row -> deletion(room, row.getLong(1), now));
     }
-    new ChangeBatch(connection).apply(deletions);
+    new ChangeBatch(connection, plain).apply(deletions);
     return deletions.size();
+  }
+
+  /** Deletes those of some messages that the user wrote. */
+  void delete(List<Message> messages, Instant now) throws SQLException {
+    List<Wanted> deletions =
+        messages.stream()
+            .filter(message -> message.userId().equals(user) && !message.isDeleted())
+            .map(message -> deletion(message.roomId(), message.seq(), now))
+            .toList();
+    if (!deletions.isEmpty()) {
+      new ChangeBatch(connection, plain).apply(deletions);
+    }
+  }
+
+  private Wanted deletion(RoomId room, long seq, Instant now) {
+    return new Wanted(room, seq, user, new Change.Delete(), false, Instant.EPOCH, now);
   }
 }

@@ -13,10 +13,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Removes what nobody can reach any more, a little at a time, so that no lock is held for long: the
- * messages of deleted rooms, what was under a legal hold, and sign-ins whose tokens have all
- * expired; in time also codes that were good once, statuses that are over, and the audit log's
- * refused sign-ins, of which anybody can make many. Every server runs one; they share the work by
- * locks. A virtual thread of its own.
+ * messages of deleted rooms, texts that another store still has ({@link PlainSweep}), what was
+ * under a legal hold, and sign-ins whose tokens have all expired; in time also codes that were good
+ * once, statuses that are over, and the audit log's refused sign-ins, of which anybody can make
+ * many. Every server runs one; they share the work by locks. A virtual thread of its own.
  */
 final class Sweeper implements AutoCloseable {
 
@@ -72,7 +72,11 @@ final class Sweeper implements AutoCloseable {
 
   private boolean step() {
     try {
-      boolean room = database.transact("remove messages of a deleted room", Sweeper::sweepRoom);
+      Plain plain = database.plain();
+      boolean room =
+          plain == null
+              ? database.transact("remove messages of a deleted room", Sweeper::sweepRoom)
+              : new PlainSweep(database, plain).step();
       database.transact("remove old codes and refusals", this::sweepOld);
       boolean family = database.transact("remove expired sign-ins", this::sweepFamilies);
       boolean hold = database.transact("forget what nobody holds", PostgresHoldStore::sweep);
@@ -92,19 +96,26 @@ final class Sweeper implements AutoCloseable {
     if (room.isEmpty()) {
       return false;
     }
-    int removed;
-    try (Query statement = DELETE_MESSAGES.on(connection)) {
-      statement.set("room_id", room.get());
-      statement.set("limit", MESSAGES_AT_ONCE);
-      removed = statement.update();
-    }
-    if (removed < MESSAGES_AT_ONCE) {
-      try (Query statement = FORGET_ROOM.on(connection)) {
-        statement.set("room_id", room.get());
-        statement.update();
-      }
+    if (!deleteSome(connection, room.get())) {
+      forget(connection, room.get());
     }
     return true;
+  }
+
+  /** Deletes some messages of a deleted room; whether there may be more. */
+  static boolean deleteSome(Connection connection, long room) throws SQLException {
+    try (Query statement = DELETE_MESSAGES.on(connection)) {
+      statement.set("room_id", room);
+      statement.set("limit", MESSAGES_AT_ONCE);
+      return statement.update() == MESSAGES_AT_ONCE;
+    }
+  }
+
+  static int forget(Connection connection, long room) throws SQLException {
+    try (Query statement = FORGET_ROOM.on(connection)) {
+      statement.set("room_id", room);
+      return statement.update();
+    }
   }
 
   private boolean sweepOld(Connection connection) throws SQLException {

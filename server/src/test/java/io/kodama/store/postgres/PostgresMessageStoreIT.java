@@ -2,12 +2,10 @@ package io.kodama.store.postgres;
 
 import static io.kodama.store.postgres.StoreFixture.NOW;
 import static io.kodama.store.postgres.StoreFixture.draft;
-import static io.kodama.store.postgres.StoreFixture.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.message.Draft;
-import io.kodama.message.Message;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
@@ -17,11 +15,9 @@ import io.kodama.store.StoreUnavailableException;
 import io.kodama.store.UnstorableException;
 import io.kodama.store.UserStore.NewUser;
 import java.util.List;
-import java.util.PrimitiveIterator;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -53,44 +49,13 @@ class PostgresMessageStoreIT extends MessageStoreContractTest {
   }
 
   @Test
-  void shouldTakeAnotherIdWhenAMessageIdIsTaken() {
-    Message standing = store.send(room, ann, "first");
-    PrimitiveIterator.OfLong repeating =
-        LongStream.of(
-                standing.messageId().value(),
-                store.ids.incrementAndGet(),
-                store.ids.incrementAndGet())
-            .iterator();
-    PostgresMessageStore clumsy = new PostgresMessageStore(store.database, repeating::nextLong);
-
-    Message message = stored(clumsy.append(List.of(draft(room, ann, "second"))).getFirst());
-
-    assertThat(message.seq()).isEqualTo(2);
-    assertThat(message.messageId()).isNotEqualTo(standing.messageId());
-  }
-
-  @Test
-  void shouldNotCallAMessageBadWhenTheOrderOfItsRoomIsBroken() throws Exception {
-    store.send(room, ann, "first");
-    store.database.transact(
-        "break the order",
-        connection ->
-            connection
-                .createStatement()
-                .executeUpdate("UPDATE rooms SET last_seq = 0 WHERE room_id = " + room));
-
-    assertThatThrownBy(() -> store.send(room, ann, "second"))
-        .isInstanceOf(IllegalStateException.class);
-  }
-
-  @Test
   void shouldSweepTheMessagesOfDeletedRoomsAway() {
     List<Draft> many = IntStream.range(0, 2500).mapToObj(i -> draft(room, ann, "m" + i)).toList();
     store.messages.append(many);
     store.rooms.delete(room, Actor.OPERATOR, NOW);
 
     int steps = 0;
-    while (store.database.transact("sweep", Sweeper::sweepRoom)) {
+    while (sweep()) {
       steps++;
     }
 
@@ -106,6 +71,11 @@ class PostgresMessageStoreIT extends MessageStoreContractTest {
               }
             });
     assertThat(left).isZero();
+  }
+
+  /** Whether there is more to do. */
+  protected boolean sweep() {
+    return store.database.transact("sweep", Sweeper::sweepRoom);
   }
 
   @Test

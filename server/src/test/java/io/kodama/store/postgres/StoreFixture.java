@@ -7,6 +7,7 @@ import io.kodama.message.RoomType;
 import io.kodama.message.UserId;
 import io.kodama.store.AppendOutcome;
 import io.kodama.store.ChangeStoreContractTest;
+import io.kodama.store.PlainMessageStore;
 import io.kodama.store.RoomStore.NewRoom;
 import io.kodama.store.UserStore.NewUser;
 import java.time.Instant;
@@ -16,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
 /** The stores on a database of their own, and short ways to fill it. Thread-safe. */
-final class StoreFixture implements ChangeStoreContractTest.Stores, AutoCloseable {
+public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoCloseable {
 
   static final Instant NOW = Instant.parse("2026-05-01T12:00:00.123Z");
 
@@ -50,6 +51,13 @@ final class StoreFixture implements ChangeStoreContractTest.Stores, AutoCloseabl
     devices = new PostgresDeviceStore(database);
     notices = new PostgresNoticeStore(database);
     files = new PostgresFileStore(database);
+  }
+
+  /** With plain messages in a store of their own. */
+  public static StoreFixture withPlain(PlainMessageStore plain) {
+    StoreFixture store = new StoreFixture();
+    store.database.keepPlainMessagesIn(plain, true);
+    return store;
   }
 
   @Override

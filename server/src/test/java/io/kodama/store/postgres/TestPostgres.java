@@ -2,6 +2,7 @@ package io.kodama.store.postgres;
 
 import io.kodama.config.DbConfig;
 import io.kodama.runtime.FileTree;
+import io.kodama.store.MemoryPlainMessageStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.flywaydb.core.Flyway;
 
 /**
  * A real PostgreSQL for tests: one for the whole run of the JVM, in a temporary folder, stopped and
@@ -47,14 +49,35 @@ public final class TestPostgres {
     }
   }
 
+  /** Copying a database takes a fraction of the time of all migrations. */
+  private static final class Template {
+    static final String NAME = migrate("with_schema");
+
+    private static String migrate(String name) {
+      DbConfig config = create(name, "template1");
+      Flyway.configure()
+          .dataSource(config.url(), config.user(), config.password())
+          .load()
+          .migrate();
+      return name;
+    }
+  }
+
   /** An empty database, without schema. */
   public static DbConfig emptyDatabase() {
-    String name = "test_" + DATABASES.incrementAndGet();
+    return create(nextName(), "template1");
+  }
+
+  private static String nextName() {
+    return "test_" + DATABASES.incrementAndGet();
+  }
+
+  private static DbConfig create(String name, String template) {
     EmbeddedPostgres server = Shared.SERVER;
     try (Connection connection =
             DriverManager.getConnection(server.jdbcUrl(), server.user(), server.password());
         Statement statement = connection.createStatement()) {
-      statement.execute("CREATE DATABASE " + name);
+      statement.execute("CREATE DATABASE " + name + " TEMPLATE " + template);
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }
@@ -62,9 +85,21 @@ public final class TestPostgres {
     return new DbConfig(url, server.user(), server.password(), 16, Duration.ofSeconds(10));
   }
 
-  /** A database of its own with the schema; the caller closes it. */
+  /**
+   * A database of its own with the schema; the caller closes it. With {@code -Dkodama.test.plain}
+   * plain messages lie in a store of their own, so that whatever is tested is tested so.
+   */
   public static PostgresDatabase migrated() {
-    PostgresDatabase database = new PostgresDatabase(emptyDatabase());
+    PostgresDatabase database = withoutPlain();
+    if (System.getProperty("kodama.test.plain") != null) {
+      database.keepPlainMessagesIn(new MemoryPlainMessageStore(), true);
+    }
+    return database;
+  }
+
+  /** The same for tests of what lies in the database itself. */
+  static PostgresDatabase withoutPlain() {
+    PostgresDatabase database = new PostgresDatabase(create(nextName(), Template.NAME));
     database.migrate();
     return database;
   }

@@ -17,6 +17,7 @@ public sealed interface Fault
         RabbitAlarm,
         RabbitDown,
         RedisFlush,
+        Restart,
         RollingUpgrade {
 
   /** What it is done to, for people. */

@@ -1,6 +1,7 @@
 package io.kodama.verify.fault;
 
 import static io.kodama.verify.fault.Parts.APIS;
+import static io.kodama.verify.fault.Parts.CASSANDRA;
 import static io.kodama.verify.fault.Parts.CLOCKED;
 import static io.kodama.verify.fault.Parts.GATEWAYS;
 import static io.kodama.verify.fault.Parts.RABBITS;
@@ -77,6 +78,20 @@ public enum FaultKind {
       random -> new ClientTrouble(ClientTrouble.Kind.FLAP, brief(random))),
   ROLLING("rolling restart of all servers", random -> new RollingUpgrade()),
 
+  KILL_CASSANDRA("kill -9 of a Cassandra node", random -> new Kill(CASSANDRA)),
+  PAUSE_CASSANDRA(
+      "SIGSTOP of a Cassandra node for 5–30 s", random -> new Pause(CASSANDRA, pause(random))),
+  RESTART_CASSANDRA("orderly restart of a Cassandra node", random -> new Restart(CASSANDRA)),
+  CASSANDRA_CUT(
+      "network cut between a server and Cassandra",
+      random -> net(random, List.of(Service.CASSANDRA), NetTrouble.Kind.CUT)),
+  CASSANDRA_SILENT(
+      "network silent between a server and Cassandra",
+      random -> net(random, List.of(Service.CASSANDRA), NetTrouble.Kind.SILENT)),
+  CASSANDRA_SLOW(
+      "network 100 ms slower between a server and Cassandra",
+      random -> net(random, List.of(Service.CASSANDRA), NetTrouble.Kind.SLOW)),
+
   /** Not of a cluster. */
   KILL_EMBEDDED("kill -9 of the plain server", random -> new Kill("kodama"));
 
@@ -90,9 +105,24 @@ public enum FaultKind {
     this.draw = draw;
   }
 
-  /** All that can be done to a cluster. */
+  /** All that can be done to a cluster whose messages lie in PostgreSQL. */
   public static List<FaultKind> ofCluster() {
-    return Arrays.stream(values()).filter(kind -> kind != KILL_EMBEDDED).toList();
+    return ofCluster(0);
+  }
+
+  /** All that can be done to a cluster with so many nodes of Cassandra. */
+  public static List<FaultKind> ofCluster(int cassandraNodes) {
+    return Arrays.stream(values()).filter(kind -> kind.fits(cassandraNodes)).toList();
+  }
+
+  private boolean fits(int cassandraNodes) {
+    return switch (this) {
+      case KILL_EMBEDDED -> false;
+      case KILL_CASSANDRA, PAUSE_CASSANDRA, RESTART_CASSANDRA -> cassandraNodes > 0;
+      // Nodes tell a server of each other, and it then reaches them past the network that is ours.
+      case CASSANDRA_CUT, CASSANDRA_SILENT, CASSANDRA_SLOW -> cassandraNodes == 1;
+      default -> true;
+    };
   }
 
   /** The servers whose clocks are set wrong. */
@@ -123,7 +153,10 @@ public enum FaultKind {
   }
 
   private static Fault net(SplittableRandom random, NetTrouble.Kind kind) {
-    return new NetTrouble(
-        any(SERVERS, random), any(List.of(Service.values()), random), kind, brief(random));
+    return net(random, List.of(Service.REDIS, Service.POSTGRES, Service.RABBIT), kind);
+  }
+
+  private static Fault net(SplittableRandom random, List<Service> services, NetTrouble.Kind kind) {
+    return new NetTrouble(any(SERVERS, random), any(services, random), kind, brief(random));
   }
 }

@@ -10,6 +10,7 @@ final class Parts {
   static final List<String> WORKERS = List.of("worker-1", "worker-2");
   static final List<String> APIS = List.of("api-1", "api-2");
   static final List<String> RABBITS = List.of("rabbit-1", "rabbit-2", "rabbit-3");
+  static final String CASSANDRA = "cassandra-1";
   static final List<String> SERVERS =
       List.of("gateway-1", "gateway-2", "worker-1", "worker-2", "api-1", "api-2");
 

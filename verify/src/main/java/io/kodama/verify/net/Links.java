@@ -1,6 +1,7 @@
 package io.kodama.verify.net;
 
 import io.kodama.local.Wiring;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,9 @@ public final class Links implements Wiring, AutoCloseable {
   public enum Service {
     REDIS,
     POSTGRES,
-    RABBIT
+    RABBIT,
+    /** Only where it keeps messages. */
+    CASSANDRA
   }
 
   private final Map<String, Map<Service, List<Proxy>>> links = new HashMap<>();
@@ -35,19 +38,34 @@ public final class Links implements Wiring, AutoCloseable {
     Proxy redis = new Proxy(services.redis());
     Proxy postgres = new Proxy(services.postgres());
     List<Proxy> rabbit = services.rabbit().stream().map(Proxy::new).toList();
+    List<Proxy> cassandra = services.cassandra().stream().map(Proxy::new).toList();
     links.put(
         server,
         Map.of(
-            Service.REDIS, List.of(redis),
-            Service.POSTGRES, List.of(postgres),
-            Service.RABBIT, rabbit));
-    return List.of(
-        "--redis.url=redis://127.0.0.1:" + redis.port(),
-        "--db.url=jdbc:postgresql://127.0.0.1:" + postgres.port() + "/postgres",
-        "--rabbit.urls="
-            + rabbit.stream()
-                .map(proxy -> "amqp://127.0.0.1:" + proxy.port())
-                .collect(Collectors.joining(",")));
+            Service.REDIS,
+            List.of(redis),
+            Service.POSTGRES,
+            List.of(postgres),
+            Service.RABBIT,
+            rabbit,
+            Service.CASSANDRA,
+            cassandra));
+    List<String> arguments = new ArrayList<>();
+    if (!cassandra.isEmpty()) {
+      arguments.add("--cassandra.nodes=" + addresses("", cassandra));
+    }
+    arguments.addAll(
+        List.of(
+            "--redis.url=redis://127.0.0.1:" + redis.port(),
+            "--db.url=jdbc:postgresql://127.0.0.1:" + postgres.port() + "/postgres",
+            "--rabbit.urls=" + addresses("amqp://", rabbit)));
+    return arguments;
+  }
+
+  private static String addresses(String scheme, List<Proxy> proxies) {
+    return proxies.stream()
+        .map(proxy -> scheme + "127.0.0.1:" + proxy.port())
+        .collect(Collectors.joining(","));
   }
 
   @Override

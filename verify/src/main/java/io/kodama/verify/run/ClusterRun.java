@@ -1,6 +1,8 @@
 package io.kodama.verify.run;
 
+import io.kodama.local.CassandraNode;
 import io.kodama.local.LocalCluster;
+import io.kodama.local.Part;
 import io.kodama.local.PostgresServer;
 import io.kodama.verify.fault.FaultKind;
 import io.kodama.verify.fault.Outcome;
@@ -22,14 +24,17 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A real cluster: three RabbitMQ nodes, two gateways, two workers, two API servers, Redis,
- * PostgreSQL and Nginx, with networks of ours between servers and services and before some clients.
+ * PostgreSQL and Nginx, and Cassandra if asked for, with networks of ours between servers and
+ * services and before some clients.
  */
 public final class ClusterRun {
 
   private static final int RABBIT_NODES = 3;
+  private static final int GATEWAYS = 2;
   private static final int DISK_MEGABYTES = 6_000;
 
   private final Plan plan;
@@ -56,12 +61,19 @@ public final class ClusterRun {
     String key = Settings.newKey();
     try (Links links = new Links(clock);
         LocalCluster cluster =
-            LocalCluster.temporary(folder, plan.program(), RABBIT_NODES, Settings.of(key), links)) {
+            LocalCluster.temporary(
+                folder,
+                plan.program(),
+                RABBIT_NODES,
+                GATEWAYS,
+                plan.cassandraNodes(),
+                Settings.of(key),
+                links)) {
       Interrupted hook =
           Interrupted.then(
               () -> {
+                cluster.parts().forEach(Part::retire); // a fault's own thread may be at it
                 cluster.down();
-                cluster.down(); // what a fault's own thread has started again meanwhile
                 disk.ifPresent(SmallDisk::close);
               });
       cluster.up(progress);
@@ -75,6 +87,15 @@ public final class ClusterRun {
 
   private static StoreText store(PostgresServer postgres) {
     return new StoreText(postgres.jdbcUrl(), postgres.user(), "");
+  }
+
+  /** All nodes have the same. */
+  private static List<CassandraText> elsewhere(LocalCluster cluster, StoreText store) {
+    return cluster.parts().stream()
+        .flatMap(part -> part instanceof CassandraNode node ? Stream.of(node) : Stream.empty())
+        .limit(1)
+        .map(node -> new CassandraText(store, node.port()))
+        .toList();
   }
 
   private Result run(Site bare, String key) throws IOException, InterruptedException {
@@ -102,9 +123,11 @@ public final class ClusterRun {
         List<Outcome> outcomes = trouble.outcomes();
         LockSupport.parkNanos(Math.max(0, end - System.nanoTime()));
         progress.accept("no more trouble; everybody comes to rest");
+        StoreText store = store(bare.cluster().postgres());
         return trial.end(
             outcomes,
-            new StoredFiles(store(bare.cluster().postgres()), bare.cluster().filesFolder()));
+            new StoredFiles(store, bare.cluster().filesFolder()),
+            elsewhere(bare.cluster(), store));
       }
     }
   }

@@ -45,7 +45,7 @@ public final class EmbeddedRun {
       List<Entry> entries = List.of(new Entry("kodama", uri, true), new Entry("kodama", uri, true));
       try (Trial trial = new Trial(plan, uri, key, entries)) {
         trial.begin();
-        Result result = trial.end(kills(server, trial), stored(folder.resolve("data")));
+        Result result = trial.end(kills(server, trial), stored(folder.resolve("data")), List.of());
         hook.forget();
         return result;
       }

@@ -11,6 +11,7 @@ import java.util.List;
  * @param seconds for how long people talk and trouble comes
  * @param rate messages a second
  * @param users at least 8
+ * @param cassandraNodes 1 or 3; 0 where PostgreSQL keeps all messages
  * @param faults the kinds that may come
  * @param out where logs and results go
  */
@@ -20,6 +21,7 @@ public record Plan(
     double rate,
     int users,
     long seed,
+    int cassandraNodes,
     List<FaultKind> faults,
     Path out) {
 

@@ -1,5 +1,6 @@
 package io.kodama.verify.run;
 
+import com.datastax.oss.driver.api.core.DriverException;
 import io.kodama.client.http.KodamaApi;
 import io.kodama.verify.check.Checker;
 import io.kodama.verify.check.Verdict;
@@ -123,8 +124,10 @@ final class Trial implements AutoCloseable {
    * Lets everybody come to rest, reads the history, and checks.
    *
    * @param kept where files lie; its store is searched for what should be gone
+   * @param elsewhere where else that is searched for
    */
-  Result end(List<Outcome> outcomes, StoredFiles kept) throws InterruptedException {
+  Result end(List<Outcome> outcomes, StoredFiles kept, List<CassandraText> elsewhere)
+      throws InterruptedException {
     talk.end();
     double seconds = (System.nanoTime() - began) / 1e9;
     Settling settling = new Settling(world, population, api, devices);
@@ -139,7 +142,7 @@ final class Trial implements AutoCloseable {
     note(moments.comeToRest(TO_SETTLE), "rooms never stood the same for all who watch");
     note(desk.end(TO_SETTLE), "not every change was answered, or reached everybody");
     takeStock(kept);
-    search(kept.store());
+    search(kept.store(), elsewhere);
     journal.write(Event.End::new);
     long lines = journal.written();
     journal.close();
@@ -163,10 +166,13 @@ final class Trial implements AutoCloseable {
     }
   }
 
-  private void search(StoreText store) {
+  private void search(StoreText store, List<CassandraText> elsewhere) throws InterruptedException {
     try {
       store.search(desk.wordings(), journal);
-    } catch (SQLException e) {
+      for (CassandraText other : elsewhere) {
+        other.search(desk.wordings(), journal);
+      }
+    } catch (SQLException | DriverException e) {
       problems.add("the store could not be searched: " + e.getMessage());
     }
   }

@@ -1,5 +1,6 @@
 package io.kodama.verify.run;
 
+import io.kodama.local.HistoryStore;
 import io.kodama.local.ServerProgram;
 import io.kodama.verify.fault.FaultKind;
 import java.io.IOException;
@@ -54,6 +55,19 @@ public final class VerifyCommand implements Callable<Integer> {
   @Option(names = "--faults", split = ",", description = "Only these; default: all. See --list.")
   private final List<String> faults = new ArrayList<>();
 
+  @Option(
+      names = "--store",
+      paramLabel = "postgres|cassandra",
+      defaultValue = "postgres",
+      description = "What keeps the text of most messages: ${DEFAULT-VALUE}.")
+  private HistoryStore store = HistoryStore.POSTGRES;
+
+  @Option(
+      names = "--cassandra-nodes",
+      paramLabel = "1|3",
+      description = "With --store cassandra: how many; default: 1.")
+  private @Nullable Integer cassandraNodes;
+
   @Option(names = "--list", description = "Names every fault and does nothing.")
   private boolean list;
 
@@ -75,7 +89,8 @@ public final class VerifyCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     PrintWriter writer = Objects.requireNonNull(spec).commandLine().getOut();
     if (list) {
-      FaultKind.ofCluster().forEach(kind -> writer.printf("%-18s %s%n", kind.flag(), kind.words()));
+      FaultKind.ofCluster(nodes())
+          .forEach(kind -> writer.printf("%-18s %s%n", kind.flag(), kind.words()));
       writer.flush();
       return 0;
     }
@@ -106,21 +121,37 @@ public final class VerifyCommand implements Callable<Integer> {
         rate,
         users,
         given == null ? System.nanoTime() & 0xFFFF_FFFFL : given,
+        nodes(),
         kinds(),
         out);
   }
 
+  /** Of Cassandra. */
+  private int nodes() {
+    Integer asked = cassandraNodes;
+    if (asked == null) {
+      return store.cassandraNodes();
+    }
+    if (store != HistoryStore.CASSANDRA || (asked != 1 && asked != 3)) {
+      throw usage("--cassandra-nodes is 1 or 3, and for --store cassandra");
+    }
+    return asked;
+  }
+
   private List<FaultKind> kinds() {
     if (embedded) {
+      if (store != HistoryStore.POSTGRES) {
+        throw usage("--store is of a cluster, not of --embedded");
+      }
       return List.of(FaultKind.KILL_EMBEDDED);
     }
     if (faults.isEmpty()) {
-      return FaultKind.ofCluster();
+      return FaultKind.ofCluster(nodes());
     }
     return faults.stream()
         .map(
             name ->
-                FaultKind.ofCluster().stream()
+                FaultKind.ofCluster(nodes()).stream()
                     .filter(kind -> kind.flag().equals(name))
                     .findFirst()
                     .orElseThrow(() -> usage("there is no fault " + name + "; see --list")))
@@ -128,12 +159,13 @@ public final class VerifyCommand implements Callable<Integer> {
   }
 
   private String command(Plan plan) {
-    return "./kodama verify --seconds %d --rate %.0f --users %d --seed %d%s%s"
+    return "./kodama verify --seconds %d --rate %.0f --users %d --seed %d%s%s%s"
         .formatted(
             plan.seconds(),
             plan.rate(),
             plan.users(),
             plan.seed(),
+            nodes() > 0 ? " --store cassandra --cassandra-nodes " + nodes() : "",
             faults.isEmpty() ? "" : " --faults " + String.join(",", faults),
             embedded ? " --embedded" : "");
   }

@@ -1,0 +1,159 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+    xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.kodama</groupId>
+    <artifactId>kodama-parent</artifactId>
+    <version>0.2.0-SNAPSHOT</version>
+    <relativePath>../pom.xml</relativePath>
+  </parent>
+  <artifactId>kodama-cassandra</artifactId>
+  <name>Kodama history in Cassandra</name>
+
+  <dependencies>
+    <!-- what the server has already: this is loaded beside it -->
+    <dependency>
+      <groupId>io.kodama</groupId>
+      <artifactId>kodama-server</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.cassandra</groupId>
+      <artifactId>java-driver-core</artifactId>
+      <exclusions>
+        <!-- the server's; the driver is tested with them -->
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- tests -->
+    <dependency>
+      <groupId>io.kodama</groupId>
+      <artifactId>kodama-local</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <finalName>kodama-cassandra</finalName>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <forkCount>1</forkCount>
+          <!-- for the nodes that tests start too: they live for a minute -->
+          <environmentVariables>
+            <JDK_JAVA_OPTIONS>-XX:TieredStopAtLevel=1</JDK_JAVA_OPTIONS>
+          </environmentVariables>
+          <systemPropertyVariables>
+            <kodama.cassandra.lib>${project.basedir}/../deploy/cassandra/target/lib</kodama.cassandra.lib>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <!-- the contract of the port, and a PostgreSQL, which stand with the server's tests -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.1</version>
+        <executions>
+          <execution>
+            <phase>generate-test-sources</phase>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>../server/src/test/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <testIncludes>
+            <testInclude>io/kodama/store/cassandra/**</testInclude>
+            <testInclude>io/kodama/LocalhostCertificate.java</testInclude>
+            <testInclude>io/kodama/store/*StoreContractTest.java</testInclude>
+            <testInclude>io/kodama/store/AnswersContractTest.java</testInclude>
+            <testInclude>io/kodama/store/postgres/StoreFixture.java</testInclude>
+            <testInclude>io/kodama/store/MemoryPlainMessageStore.java</testInclude>
+            <testInclude>io/kodama/store/postgres/TestPostgres.java</testInclude>
+          </testIncludes>
+        </configuration>
+      </plugin>
+      <!-- a folder beside the server's jar, where it looks -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <outputDirectory>${beside.server}</outputDirectory>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <excludeGroupIds>io.netty,org.jspecify</excludeGroupIds>
+              <outputDirectory>${beside.server}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
+  <properties>
+    <beside.server>${project.basedir}/../server/target/cassandra</beside.server>
+  </properties>
+
+  <profiles>
+    <profile>
+      <id>node</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <dependencies>
+        <!-- only so that the jars of a Cassandra are there before; nothing of it is on the class path -->
+        <dependency>
+          <groupId>io.kodama</groupId>
+          <artifactId>kodama-cassandra-node</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>

@@ -1,0 +1,117 @@
+package io.kodama.store.cassandra;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import com.datastax.oss.driver.api.core.cql.PreparedStatement;
+import com.datastax.oss.driver.api.core.cql.Row;
+import io.kodama.message.Message;
+import io.kodama.message.MessageId;
+import io.kodama.message.MessageKey;
+import io.kodama.message.RoomId;
+import io.kodama.message.UserId;
+import io.kodama.store.MessagePlace;
+import io.kodama.store.cassandra.Partitions.Part;
+import io.kodama.store.cassandra.Partitions.Span;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+
+/**
+ * The statements of {@link Cql} with their values, which stand in the order of the file, and
+ * messages out of the rows that they answer.
+ */
+final class Statements {
+
+  private final PreparedStatement putMessage;
+  private final PreparedStatement putClientId;
+  private final PreparedStatement run;
+  private final PreparedStatement at;
+  private final PreparedStatement find;
+  private final PreparedStatement erase;
+  private final PreparedStatement forgetMessages;
+  private final PreparedStatement forgetClientIds;
+  private final PreparedStatement answers;
+
+  Statements(CqlSession session, Cql cql) {
+    putMessage = session.prepare(cql.statement("put_message"));
+    putClientId = session.prepare(cql.statement("put_client_id"));
+    run = session.prepare(cql.statement("run"));
+    at = session.prepare(cql.statement("at"));
+    find = session.prepare(cql.statement("find"));
+    erase = session.prepare(cql.statement("erase"));
+    forgetMessages = session.prepare(cql.statement("forget_messages"));
+    forgetClientIds = session.prepare(cql.statement("forget_client_ids"));
+    answers = session.prepare(cql.statement("answers"));
+  }
+
+  BoundStatement putMessage(long number, Message message) {
+    return putMessage.bind(
+        message.roomId().value(),
+        Partitions.partOf(message.seq()),
+        message.seq(),
+        message.messageId().value(),
+        message.userId().value(),
+        message.clientId(),
+        message.timestamp(),
+        message.messageType(),
+        message.content(),
+        number);
+  }
+
+  BoundStatement putClientId(long number, Message message) {
+    Span span = Span.of(MessagePlace.of(message));
+    long id = ClientIdHash.of(MessageKey.of(message));
+    return putClientId.bind(span.room().value(), span.span(), id, message.seq(), number);
+  }
+
+  BoundStatement run(Part part, long fromSeq, long toSeq) {
+    return run.bind(part.room().value(), part.part(), fromSeq, toSeq);
+  }
+
+  BoundStatement at(Part part, List<Long> seqs) {
+    return at.bind(part.room().value(), part.part(), seqs);
+  }
+
+  /** Answers {@code seq} only. */
+  BoundStatement find(Span span, List<Long> ids) {
+    return find.bind(span.room().value(), span.span(), ids);
+  }
+
+  BoundStatement erase(long number, MessagePlace place) {
+    return erase.bind(number, place.roomId().value(), Partitions.partOf(place.seq()), place.seq());
+  }
+
+  BoundStatement forget(long number, Part part) {
+    return forgetMessages.bind(number, part.room().value(), part.part());
+  }
+
+  BoundStatement forget(long number, Span span) {
+    return forgetClientIds.bind(number, span.room().value(), span.span());
+  }
+
+  BoundStatement answers() {
+    return answers.bind();
+  }
+
+  /** Whether a message lies there. An erased place has no type, and may never have had more. */
+  static boolean isMessage(Row row) {
+    return !row.isNull("message_id") && !"".equals(row.getString("type"));
+  }
+
+  static Message message(Row row) {
+    return new Message(
+        new RoomId(row.getLong("room")),
+        row.getLong("seq"),
+        new MessageId(row.getLong("message_id")),
+        new UserId(row.getLong("user_id")),
+        value(row, "client_id", UUID.class),
+        value(row, "type", String.class),
+        value(row, "content", String.class),
+        value(row, "sent_at", Instant.class));
+  }
+
+  private static <T> T value(Row row, String column, Class<T> type) {
+    return Objects.requireNonNull(row.get(column, type), column);
+  }
+}

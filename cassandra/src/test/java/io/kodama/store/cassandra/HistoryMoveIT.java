@@ -1,0 +1,139 @@
+package io.kodama.store.cassandra;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.app.Stores;
+import io.kodama.command.Main;
+import io.kodama.config.CassandraConfig;
+import io.kodama.config.DbConfig;
+import io.kodama.message.Draft;
+import io.kodama.message.Message;
+import io.kodama.message.RoomId;
+import io.kodama.message.RoomType;
+import io.kodama.message.UserId;
+import io.kodama.store.PageRange;
+import io.kodama.store.PlainMessageStore;
+import io.kodama.store.RoomHead;
+import io.kodama.store.RoomStore.NewRoom;
+import io.kodama.store.UserStore.NewUser;
+import io.kodama.store.postgres.TestPostgres;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** {@code kodama history move}, while somebody writes. */
+@Timeout(300)
+class HistoryMoveIT {
+
+  private static final Instant NOW = Instant.parse("2026-05-01T12:00:00Z");
+  private static final UserId ANN = new UserId(1);
+  private static final RoomId ROOM = new RoomId(2);
+
+  private final CassandraConfig cassandra = TestCassandra.shared("moves");
+  private final DbConfig database = TestPostgres.emptyDatabase();
+  private final AtomicLong ids = new AtomicLong(1_000);
+
+  @TempDir private Path folder;
+
+  @Test
+  void shouldMoveThereAndBackWhileSomebodyWrites() throws Exception {
+    try (Stores stores = Stores.open(database, Duration.ZERO, ids::incrementAndGet)) {
+      stores.users().createAll(List.of(new NewUser(ANN, "ann", "Ann", null, NOW)));
+      stores.rooms().create(new NewRoom(ROOM, RoomType.GROUP, "Notes", ANN, List.of(ANN), NOW));
+      write(stores, 2_500);
+      List<Message> old = history(stores);
+      PlainMessageStore there = TestCassandra.reach(cassandra);
+
+      stores.database().keepPlainMessagesIn(there, true);
+      assertThat(moveWhileWriting(stores, "cassandra"))
+          .contains("messages moved, 0 are in neither place");
+      assertThat(there.run(ROOM, 1, 2_500)).isEqualTo(old);
+      assertThat(history(stores)).startsWith(old.toArray(Message[]::new));
+
+      stores.database().keepPlainMessagesIn(there, false);
+      assertThat(moveWhileWriting(stores, "postgres"))
+          .contains("0 are in neither place", "Servers can do without");
+      assertThat(move("postgres")).contains("0 messages moved, 0 are in neither place");
+      assertThat(history(stores)).startsWith(old.toArray(Message[]::new));
+    }
+    try (Stores alone = Stores.open(database, Duration.ZERO, ids::incrementAndGet)) {
+      assertThat(history(alone)).hasSizeGreaterThan(2_500).noneMatch(Message::isDeleted);
+    }
+  }
+
+  private static void write(Stores stores, int count) {
+    stores
+        .messages()
+        .append(
+            IntStream.range(0, count)
+                .mapToObj(i -> new Draft(ROOM, ANN, UUID.randomUUID(), "text", "m" + i, NOW, null))
+                .toList());
+  }
+
+  private static List<Message> history(Stores stores) {
+    return stores.messages().page(ROOM, new PageRange.After(0), 100_000, RoomHead.START).messages();
+  }
+
+  private String moveWhileWriting(Stores stores, String to) throws Exception {
+    AtomicBoolean isMoving = new AtomicBoolean(true);
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      Future<?> writer =
+          threads.submit(
+              () -> {
+                while (isMoving.get()) {
+                  write(stores, 3);
+                }
+              });
+      try {
+        return move(to);
+      } finally {
+        isMoving.set(false);
+        writer.get();
+      }
+    }
+  }
+
+  private String move(String to) throws Exception {
+    Path config =
+        Files.writeString(
+            folder.resolve("kodama.yaml"),
+            """
+            composition: cluster
+            db: {url: "%s", user: %s, password: %s}
+            redis: {url: "redis://127.0.0.1:1"}
+            rabbit: {urls: "amqp://127.0.0.1:1"}
+            auth: {key-file: %s}
+            cassandra: {nodes: "%s", keyspace: %s, takes-new: %s}
+            """
+                .formatted(
+                    database.url(),
+                    database.user(),
+                    database.password(),
+                    folder.resolve("keys.json"),
+                    cassandra.nodes().getFirst(),
+                    cassandra.keyspace(),
+                    to.equals("cassandra")));
+    StringWriter said = new StringWriter();
+    CommandLine line = Main.commandLine();
+    line.setOut(new PrintWriter(said)).setErr(new PrintWriter(said));
+    assertThat(line.execute("history", "move", "--to=" + to, "--config=" + config))
+        .as(said.toString())
+        .isZero();
+    return said.toString();
+  }
+}

@@ -1,0 +1,92 @@
+package io.kodama.store.cassandra;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.kodama.local.CassandraNode;
+import io.kodama.message.Message;
+import io.kodama.message.MessageKey;
+import io.kodama.message.RoomId;
+import io.kodama.store.PlainMessageService;
+import io.kodama.store.StoreUnavailableException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What holds while nodes die, hang and come back. */
+@Timeout(300)
+class LostNodesIT {
+
+  private static final RoomId ROOM = new RoomId(1);
+
+  private List<CassandraNode> nodes = List.of();
+
+  @AfterEach
+  void stop() {
+    nodes.forEach(CassandraNode::kill);
+  }
+
+  private PlainMessageService.Reached reach(int count, Duration timeout) {
+    nodes = TestCassandra.start(count);
+    return TestCassandra.reach(TestCassandra.config(nodes, "kodama", timeout));
+  }
+
+  @Test
+  void shouldSayInTimeThatItIsAwayAndHaveEverythingAfterwards() {
+    try (PlainMessageService.Reached store = reach(1, Duration.ofSeconds(4))) {
+      CassandraNode node = nodes.getFirst();
+      Message first = CassandraPlainMessageStoreIT.message(ROOM, 1);
+      Message second = CassandraPlainMessageStoreIT.message(ROOM, 2);
+      store.put(1, List.of(first));
+
+      node.kill();
+      refuses(store);
+      await().until(() -> !store.isReady());
+
+      node.start();
+      await().atMost(Duration.ofSeconds(30)).until(store::isReady);
+      assertThat(store.run(ROOM, 1, 9)).containsExactly(first);
+
+      node.pause();
+      refuses(store);
+      node.resume();
+      await().atMost(Duration.ofSeconds(30)).until(store::isReady);
+      store.put(2, List.of(second));
+      assertThat(store.run(ROOM, 1, 9)).containsExactly(first, second);
+    }
+  }
+
+  private static void refuses(PlainMessageService.Reached store) {
+    long before = System.nanoTime();
+    assertThatThrownBy(() -> store.run(ROOM, 1, 9)).isInstanceOf(StoreUnavailableException.class);
+    assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(9));
+  }
+
+  @Test
+  void shouldGoOnWithoutOneOfThree() {
+    try (PlainMessageService.Reached store = reach(3, Duration.ofSeconds(20))) {
+      Message first = CassandraPlainMessageStoreIT.message(ROOM, 1);
+      store.put(1, List.of(first));
+
+      nodes.get(0).kill();
+      Message second = CassandraPlainMessageStoreIT.message(ROOM, 2);
+      store.put(2, List.of(second));
+      assertThat(store.run(ROOM, 1, 9)).containsExactly(first, second);
+
+      // It has missed the second message, and together with it another one answers.
+      nodes.get(0).start();
+      nodes.get(1).pause();
+      assertThat(store.find(List.of(MessageKey.of(second)), Map.of(ROOM, 2L)))
+          .containsExactly(second);
+      Message third = CassandraPlainMessageStoreIT.message(ROOM, 3);
+      store.put(3, List.of(third));
+
+      nodes.get(1).resume();
+      assertThat(store.run(ROOM, 1, 9)).containsExactly(first, second, third);
+    }
+  }
+}

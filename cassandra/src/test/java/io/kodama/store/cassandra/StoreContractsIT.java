@@ -1,0 +1,56 @@
+package io.kodama.store.cassandra;
+
+import io.kodama.store.AnswersContractTest;
+import io.kodama.store.ChangeStoreContractTest;
+import io.kodama.store.MessageStoreContractTest;
+import io.kodama.store.PlainMessageService;
+import io.kodama.store.postgres.StoreFixture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+
+/** The contracts that PostgreSQL passes alone, with plain messages in a real Cassandra. */
+class StoreContractsIT {
+
+  private static PlainMessageService.Reached cassandra;
+  private static StoreFixture both;
+
+  @BeforeAll
+  static void open() {
+    cassandra = TestCassandra.reach(TestCassandra.shared("stores"));
+    both = StoreFixture.withPlain(cassandra);
+  }
+
+  @AfterAll
+  static void close() {
+    both.close();
+    cassandra.close();
+  }
+
+  @Nested
+  class Messages extends MessageStoreContractTest {
+
+    @Override
+    protected StoreFixture stores() {
+      return both;
+    }
+  }
+
+  @Nested
+  class Changes extends ChangeStoreContractTest {
+
+    @Override
+    protected StoreFixture stores() {
+      return both;
+    }
+  }
+
+  @Nested
+  class Answers extends AnswersContractTest {
+
+    @Override
+    protected StoreFixture stores() {
+      return both;
+    }
+  }
+}

@@ -1,0 +1,19 @@
+# What a Cassandra of the cluster on one machine is told besides its addresses.
+cluster_name: kodama
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+endpoint_snitch: SimpleSnitch
+num_tokens: 1
+# Nodes know their places, and nothing has to move to them first.
+auto_bootstrap: false
+
+# What is acknowledged lies on the disk. With periodic, the default, a power cut takes up to ten seconds with it. The thread
+# that writes waits for the disk, hence many of them.
+commitlog_sync: batch
+concurrent_writes: 64
+
+# For a machine that has other things to do.
+commitlog_segment_size: 32MiB
+commitlog_total_space: 512MiB
+memtable_allocation_type: offheap_objects
+memtable_offheap_space: 256MiB
+file_cache_size: 64MiB

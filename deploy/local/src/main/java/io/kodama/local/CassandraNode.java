@@ -1,0 +1,197 @@
+package io.kodama.local;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * One node of a Cassandra cluster out of its jars, which {@code deploy/cassandra} fetches. It
+ * listens on the loopback address only, and needs a Java of its own, as it runs on none that is
+ * newer than 17.
+ */
+public final class CassandraNode extends Part {
+
+  /** Names the folder with the jars. */
+  public static final String LIBRARIES = "kodama.cassandra.lib";
+
+  /** What it uses of Java that is for Java itself; so has the file jvm17-server.options. */
+  private static final List<String> EXPORTS =
+      List.of(
+          "java.base/jdk.internal.misc",
+          "java.base/jdk.internal.ref",
+          "java.base/sun.nio.ch",
+          "java.base/java.lang.ref",
+          "java.base/jdk.internal.util",
+          "java.management.rmi/com.sun.jmx.remote.internal.rmi",
+          "java.rmi/sun.rmi.registry",
+          "java.rmi/sun.rmi.server",
+          "java.sql/java.sql",
+          "jdk.unsupported/sun.misc");
+
+  private static final List<String> OPENS =
+      List.of(
+          "java.base/java.lang.module",
+          "java.base/jdk.internal.loader",
+          "java.base/jdk.internal.ref",
+          "java.base/jdk.internal.reflect",
+          "java.base/jdk.internal.math",
+          "java.base/jdk.internal.module",
+          "java.base/jdk.internal.util.jar",
+          "java.base/sun.nio.ch",
+          "java.base/java.io",
+          "java.base/java.nio",
+          "java.base/java.util",
+          "java.base/java.util.concurrent",
+          "java.base/java.util.concurrent.atomic",
+          "java.base/java.lang",
+          "java.base/java.lang.reflect",
+          "java.base/java.math",
+          "jdk.management/com.sun.management.internal");
+
+  /**
+   * @param cql where clients connect
+   * @param storage where nodes talk to each other
+   */
+  public record Ports(int cql, int storage) {}
+
+  private final List<Ports> cluster;
+  private final int index;
+  private String more = "";
+
+  /**
+   * @param cluster the ports of all nodes, each of which has as much as the others
+   * @param index which of them this is, from 0
+   */
+  public CassandraNode(String name, Path folder, List<Ports> cluster, int index) {
+    super(name, "cassandra", folder);
+    this.cluster = List.copyOf(cluster);
+    this.index = index;
+  }
+
+  /** The nodes of a cluster on free ports, each in a folder of its own; not started. */
+  public static List<CassandraNode> temporary(Path folder, int nodes) {
+    return of(folder, freePorts(nodes));
+  }
+
+  static List<Ports> freePorts(int nodes) {
+    return IntStream.range(0, nodes)
+        .mapToObj(i -> new Ports(Programs.freePort(), Programs.freePort()))
+        .toList();
+  }
+
+  static List<CassandraNode> of(Path folder, List<Ports> cluster) {
+    return IntStream.range(0, cluster.size())
+        .mapToObj(
+            i -> {
+              String name = "cassandra-" + (i + 1);
+              return new CassandraNode(name, folder.resolve(name), cluster, i);
+            })
+        .toList();
+  }
+
+  /** Has it told more, in the words of {@code cassandra.yaml}, when it starts next. */
+  public void configure(String yaml) {
+    more = yaml;
+  }
+
+  public int port() {
+    return cluster.get(index).cql();
+  }
+
+  @Override
+  List<String> command() throws IOException {
+    Path libraries = libraries();
+    Path yaml = Programs.resource("cassandra/cassandra.yaml", folder());
+    Files.writeString(yaml, Files.readString(yaml) + addresses() + more);
+    Path logging = Programs.resource("cassandra/logback.xml", folder());
+    String heap = cluster.size() == 1 ? "768m" : "512m";
+    List<String> command = new ArrayList<>(List.of(OlderJava.find(17).toString()));
+    EXPORTS.forEach(name -> command.addAll(List.of("--add-exports", name + "=ALL-UNNAMED")));
+    OPENS.forEach(name -> command.addAll(List.of("--add-opens", name + "=ALL-UNNAMED")));
+    command.addAll(
+        List.of(
+            "-javaagent:" + jar(libraries, "jamm-"),
+            "-Xms" + heap,
+            "-Xmx" + heap,
+            "-XX:+UseSerialGC",
+            "-XX:MaxDirectMemorySize=512m",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-XX:+PerfDisableSharedMem",
+            "-Djdk.attach.allowAttachSelf=true",
+            "-Dio.netty.tryReflectionSetAccessible=true",
+            "-Djava.net.preferIPv4Stack=true",
+            "-Dcassandra.config=" + yaml.toUri(),
+            "-Djava.io.tmpdir=" + folder(), // a node that is killed leaves libraries there
+            "-Dcassandra.storagedir=" + folder(),
+            "-Dlogback.configurationFile=" + logging,
+            "-Dcassandra.ring_delay_ms=2000",
+            "-Dcassandra.skip_wait_for_gossip_to_settle=0",
+            "-Dcassandra-foreground=yes",
+            "-cp",
+            libraries + "/*",
+            "org.apache.cassandra.service.CassandraDaemon"));
+    return command;
+  }
+
+  private String addresses() {
+    String seeds =
+        cluster.stream()
+            .map(node -> "127.0.0.1:" + node.storage())
+            .collect(Collectors.joining(","));
+    Ports own = cluster.get(index);
+    return """
+
+    seed_provider: [{class_name: org.apache.cassandra.locator.SimpleSeedProvider, parameters: [{seeds: "%s"}]}]
+    listen_address: 127.0.0.1
+    storage_port: %d
+    rpc_address: 127.0.0.1
+    native_transport_port: %d
+    initial_token: %d
+    """
+        .formatted(seeds, own.storage(), own.cql(), token());
+  }
+
+  /** Where its share of the ring ends, which is as long as everybody's. */
+  private long token() {
+    return Long.MIN_VALUE + 1 + index * (Long.MAX_VALUE / cluster.size() * 2);
+  }
+
+  private static Path libraries() {
+    return Optional.ofNullable(System.getProperty(LIBRARIES))
+        .map(Path::of)
+        .filter(Files::isDirectory)
+        .orElseThrow(
+            () ->
+                new LocalFailure(
+                    "the jars of Cassandra are not there; fetch them with"
+                        + " mvn -f deploy/cassandra/pom.xml package, and name their folder with -D"
+                        + LIBRARIES));
+  }
+
+  private static Path jar(Path libraries, String name) throws IOException {
+    try (Stream<Path> jars = Files.list(libraries)) {
+      return jars.filter(jar -> jar.getFileName().toString().startsWith(name))
+          .findFirst()
+          .orElseThrow(() -> new IOException("no " + name + " in " + libraries));
+    }
+  }
+
+  @Override
+  Duration startTimeout() {
+    return Duration.ofMinutes(3);
+  }
+
+  /** It says what it speaks: opcode 6 to opcode 5 of the binary protocol, version 4. */
+  @Override
+  public boolean ready() {
+    byte[] options = {4, 0, 0, 0, 5, 0, 0, 0, 0};
+    return exchange(port(), options, 5).equals("\u0084\0\0\0\6");
+  }
+}

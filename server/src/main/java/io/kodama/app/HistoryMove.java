@@ -1,0 +1,138 @@
+package io.kodama.app;
+
+import io.kodama.config.Config;
+import io.kodama.runtime.StartFailure;
+import io.kodama.store.MessagePlace;
+import io.kodama.store.PlainMoves;
+import io.kodama.store.PlainMoves.Look;
+import io.kodama.store.PlainMoves.Step;
+import io.kodama.store.PlainMoves.Way;
+import io.kodama.store.StoreUnavailableException;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves the plain messages of an installation between PostgreSQL and Cassandra, while its servers
+ * run or not, and compares afterwards. What is moved stays, whenever it ends.
+ */
+public final class HistoryMove {
+
+  private static final Duration BETWEEN_LINES = Duration.ofSeconds(5);
+
+  /** Later ones bring what servers had written meanwhile. */
+  private static final int MOST_ROUNDS = 5;
+
+  private final PlainMoves moves;
+  private final Way way;
+  private final Consumer<String> progress;
+  private long told = System.nanoTime();
+
+  HistoryMove(PlainMoves moves, Way way, Consumer<String> progress) {
+    this.moves = moves;
+    this.way = way;
+    this.progress = progress;
+  }
+
+  /**
+   * @param toCassandra otherwise back into PostgreSQL
+   * @param progress told a line now and then
+   * @return whether every message is where it is to be
+   */
+  public static boolean run(
+      Installation installation, Config config, boolean toCassandra, Consumer<String> progress)
+      throws StartFailure {
+    if (config.cassandra().isEmpty()) {
+      throw new StartFailure(
+          "messages move between PostgreSQL and cassandra.nodes: set it, here and at the servers");
+    }
+    if (config.cassandra().get().takesNew() != toCassandra) {
+      throw new StartFailure(
+          "new messages still go to the other place: set cassandra.takes-new to %s here and at the servers first"
+              .formatted(toCassandra));
+    }
+    Way way = toCassandra ? Way.OUT : Way.BACK;
+    PlainMoves moves = installation.stores().plainMoves();
+    try {
+      progress.accept("About %,d messages to move.".formatted(moves.left(way)));
+      return new HistoryMove(moves, way, progress).run();
+    } catch (StoreUnavailableException e) {
+      throw new StartFailure(
+          "messages cannot be moved now (%s); what is moved stays: try again"
+              .formatted(StartFailure.root(e)),
+          e);
+    }
+  }
+
+  /** Whether every message is where it is to be. */
+  boolean run() {
+    moves.begin(way);
+    long moved = 0;
+    long last = 0;
+    for (int round = 1; round <= MOST_ROUNDS; round++) {
+      last = moveAll(moved);
+      moved += last;
+      if (last == 0) {
+        break;
+      }
+    }
+    long lost = compare();
+    progress.accept("%,d messages moved, %,d are in neither place.".formatted(moved, lost));
+    if (last > 0) {
+      progress.accept(
+          "Some server still puts new ones where these were: set cassandra.takes-new to %s at all of them, and repeat this."
+              .formatted(way == Way.OUT));
+      return false;
+    }
+    if (way == Way.BACK && lost == 0) {
+      moves.endUse();
+      progress.accept("Servers can do without cassandra.nodes now.");
+    }
+    return lost == 0;
+  }
+
+  private long moveAll(long before) {
+    long moved = 0;
+    @Nullable MessagePlace at = PlainMoves.START;
+    while (at != null) {
+      Step step = moves.move(way, at);
+      moved += step.messages();
+      at = step.next();
+      if (isTimeToTell()) {
+        progress.accept(
+            "%,d messages moved, about %,d left".formatted(before + moved, moves.left(way)));
+      }
+    }
+    return moved;
+  }
+
+  private long compare() {
+    long seen = 0;
+    long lost = 0;
+    @Nullable MessagePlace at = PlainMoves.START;
+    while (at != null) {
+      Look look = moves.look(at);
+      seen += look.step().messages();
+      lost += look.lost().size();
+      look.lost()
+          .forEach(
+              place ->
+                  progress.accept(
+                      "message %d of room %s is in neither place"
+                          .formatted(place.seq(), place.roomId())));
+      at = look.step().next();
+      if (isTimeToTell()) {
+        progress.accept("%,d messages compared".formatted(seen));
+      }
+    }
+    return lost;
+  }
+
+  private boolean isTimeToTell() {
+    boolean isTime = System.nanoTime() - told > BETWEEN_LINES.toNanos();
+    if (isTime) {
+      told = System.nanoTime();
+    }
+    return isTime;
+  }
+}

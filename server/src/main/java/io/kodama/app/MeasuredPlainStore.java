@@ -1,0 +1,75 @@
+package io.kodama.app;
+
+import io.kodama.message.Message;
+import io.kodama.message.MessageKey;
+import io.kodama.message.RoomId;
+import io.kodama.store.MessagePlace;
+import io.kodama.store.PlainMessageStore;
+import io.kodama.store.StoreUnavailableException;
+import io.kodama.telemetry.Metrics;
+import io.kodama.telemetry.Metrics.AskedPlain;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** A store of plain messages whose answers are counted and timed. */
+record MeasuredPlainStore(PlainMessageStore store, Metrics metrics) implements PlainMessageStore {
+
+  private <T> T measured(AskedPlain question, Supplier<T> call) {
+    long start = System.nanoTime();
+    try {
+      T answer = call.get();
+      metrics.asked(question, Duration.ofNanos(System.nanoTime() - start));
+      return answer;
+    } catch (StoreUnavailableException e) {
+      metrics.asked(AskedPlain.IN_VAIN, Duration.ofNanos(System.nanoTime() - start));
+      throw e;
+    }
+  }
+
+  private void written(Runnable call) {
+    measured(
+        AskedPlain.WRITE,
+        () -> {
+          call.run();
+          return true;
+        });
+  }
+
+  @Override
+  public void put(long number, List<Message> messages) {
+    written(() -> store.put(number, messages));
+  }
+
+  @Override
+  public List<Message> run(RoomId room, long fromSeq, long toSeq) {
+    return measured(AskedPlain.READ, () -> store.run(room, fromSeq, toSeq));
+  }
+
+  @Override
+  public List<Message> at(Collection<MessagePlace> places) {
+    return measured(AskedPlain.READ, () -> store.at(places));
+  }
+
+  @Override
+  public List<Message> find(Collection<MessageKey> keys, Map<RoomId, Long> ends) {
+    return measured(AskedPlain.FIND, () -> store.find(keys, ends));
+  }
+
+  @Override
+  public void erase(long number, Collection<MessagePlace> places) {
+    written(() -> store.erase(number, places));
+  }
+
+  @Override
+  public void forget(long number, RoomId room, long end) {
+    written(() -> store.forget(number, room, end));
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}

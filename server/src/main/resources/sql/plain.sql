@@ -1,0 +1,229 @@
+-- Plain messages that lie in a store of their own, and their way in and out.
+
+-- name: begin_epoch
+-- Numbers grow with it whatever a crash or a backup took back. Milliseconds since 2026: many sessions that begin at once are not far
+-- ahead of the clock then, and numbers stay behind microseconds since 1970, which some stores want.
+INSERT INTO installation (key, value) VALUES ('plain.epoch', floor(extract(epoch FROM now()) * 1000 - 1767225600000)::bigint::text)
+ON CONFLICT (key) DO UPDATE SET value = greatest(installation.value::bigint + 1, excluded.value::bigint)::text
+
+-- name: note_use
+-- From now on some messages lie elsewhere: who does not know that store leaves them alone. Unless they are, or were, brought back
+-- ('back', 'ended'): then a server that was not told goes on without that store, until its use begins anew.
+INSERT INTO installation (key, value) VALUES ('plain.used', 'true') ON CONFLICT DO NOTHING
+
+-- name: is_used
+SELECT EXISTS (SELECT FROM installation WHERE key = 'plain.used' AND value <> 'ended')
+
+-- name: begin_use
+INSERT INTO installation (key, value) VALUES ('plain.used', 'true') ON CONFLICT (key) DO UPDATE SET value = excluded.value
+
+-- name: begin_return
+UPDATE installation SET value = 'back' WHERE key = 'plain.used' AND value = 'true'
+
+-- name: newest_transaction
+SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint
+
+-- name: are_all_over
+-- Whether no transaction before that one still runs. Those that wrote nothing do not count.
+SELECT pg_snapshot_xmin(pg_current_snapshot())::text::bigint >= :transaction
+
+-- name: write_number
+SELECT next_plain_write()
+
+-- name: append_number
+-- With whether new messages go to the other store. After the locks: whoever has these is waited for when that ends.
+SELECT next_plain_write(), EXISTS (SELECT FROM installation WHERE key = 'plain.used' AND value = 'true')
+
+-- name: parts_of_rooms
+-- What lies here of parts of rooms. A part is so many places after one seq and up to another: the first ones, or the last ones, which
+-- begin after what has expired. One row without a message for a part that has none here: it says where the part begins and ends,
+-- and where its room stands.
+SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
+       {details}, r.last_rev, r.last_seq, d.number, p.after_seq, p.up_to
+FROM unnest(:room_ids::bigint[], :after_seqs::bigint[], :up_to::bigint[], :sizes::bigint[], :are_last::boolean[]) WITH ORDINALITY
+  AS d (room_id, after_seq, up_to, size, is_last, number)
+CROSS JOIN LATERAL (SELECT * FROM rooms WHERE room_id = d.room_id LIMIT 1) r
+CROSS JOIN LATERAL (
+  SELECT CASE WHEN d.is_last THEN greatest(d.after_seq, r.expired_seq, least(d.up_to, r.last_seq) - d.size) ELSE d.after_seq END
+           AS after_seq,
+         CASE WHEN d.is_last THEN least(d.up_to, r.last_seq) ELSE least(d.up_to, r.last_seq, d.after_seq + d.size) END AS up_to) p
+LEFT JOIN LATERAL (
+  SELECT * FROM messages WHERE room_id = d.room_id AND seq > p.after_seq AND seq <= p.up_to ORDER BY seq LIMIT d.size) m ON true
+LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = d.room_id AND seq = m.seq LIMIT 1) c ON true
+ORDER BY d.number, m.seq
+
+-- name: draft_states
+-- In the order of the drafts, which is that of their messages: where the room of each ends, the message that it is already if that
+-- lies here, and whether its sender may send it. LIMIT: as in append_messages.
+SELECT d.place, r.last_seq, known.seq, coalesce(m.is_in, false)
+FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :client_ids::uuid[], :accepted::timestamptz[]) WITH ORDINALITY
+  AS d (room_id, user_id, client_id, accepted_at, place)
+CROSS JOIN LATERAL (SELECT last_seq FROM rooms WHERE room_id = d.room_id LIMIT 1) r
+LEFT JOIN LATERAL (
+  SELECT seq FROM messages WHERE room_id = d.room_id AND user_id = d.user_id AND client_id = d.client_id LIMIT 1) known ON true
+LEFT JOIN LATERAL (
+  SELECT left_at IS NULL OR left_at >= d.accepted_at AS is_in FROM room_members
+  WHERE room_id = d.room_id AND user_id = d.user_id LIMIT 1) m ON true
+ORDER BY d.place
+
+-- name: store_rows
+-- Messages that are to lie here from the start. Their places may hold there what came to no commit.
+WITH d AS (
+  SELECT * FROM unnest(:room_ids::bigint[], :seqs::bigint[], :message_ids::bigint[], :user_ids::bigint[], :client_ids::uuid[],
+                       :types::text[], :contents::text[], :accepted::timestamptz[])
+    AS d (room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at)
+), erased AS (
+  INSERT INTO plain_erasures (room_id, seq, number) SELECT room_id, seq, :number::bigint FROM d
+  ON CONFLICT (room_id, seq) DO UPDATE SET number = excluded.number
+)
+INSERT INTO messages (room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at) SELECT * FROM d
+
+-- name: advance_rooms
+-- Ends rooms after their new messages; the first of these is the oldest that is left where all before it expired.
+UPDATE rooms r SET last_seq = d.seq, last_message_at = d.newest_at,
+  oldest_at = CASE WHEN r.expired_seq = r.last_seq THEN d.oldest_at ELSE r.oldest_at END
+FROM unnest(:advanced_rooms::bigint[], :last_seqs::bigint[], :oldest::timestamptz[], :newest::timestamptz[])
+  AS d (room_id, seq, oldest_at, newest_at)
+WHERE r.room_id = d.room_id
+
+-- name: ends_of_rooms
+-- The last place of each, and a number for writes to it. The rooms are locked.
+SELECT room_id, last_seq, next_plain_write() FROM rooms WHERE room_id = ANY (:room_ids)
+
+-- name: keep_rows
+-- Has messages that lie here stay here, and answers which do.
+WITH here AS (
+  SELECT m.room_id, m.seq FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)
+  CROSS JOIN LATERAL (SELECT room_id, seq FROM messages WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) m
+), kept AS (
+  INSERT INTO message_changes (room_id, seq) SELECT room_id, seq FROM here ON CONFLICT DO NOTHING
+)
+SELECT room_id, seq FROM here
+
+-- name: bring_in
+-- Messages that lay elsewhere, and with which something is about to happen.
+WITH d AS (
+  SELECT * FROM unnest(:room_ids::bigint[], :seqs::bigint[], :message_ids::bigint[], :user_ids::bigint[], :client_ids::uuid[],
+                       :types::text[], :contents::text[], :accepted::timestamptz[], :numbers::bigint[])
+    AS d (room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at, number)
+), brought AS (
+  INSERT INTO messages (room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at)
+  SELECT room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at FROM d ON CONFLICT (room_id, seq) DO NOTHING
+), kept AS (
+  INSERT INTO message_changes (room_id, seq) SELECT room_id, seq FROM d ON CONFLICT DO NOTHING
+)
+INSERT INTO plain_erasures (room_id, seq, number) SELECT room_id, seq, number FROM d
+ON CONFLICT (room_id, seq) DO UPDATE SET number = excluded.number
+
+-- name: unread_rooms
+-- As in unread_of_users: where people have something to read that they want to hear of, and since when it is news.
+SELECT u.user_id, m.room_id, m.read_seq, greatest(m.joined_at, :not_before::timestamptz)
+FROM unnest(:user_ids::bigint[]) AS u (user_id)
+CROSS JOIN LATERAL (
+  SELECT m.room_id, m.read_seq, m.joined_at
+  FROM room_members m
+  JOIN rooms r ON r.room_id = m.room_id
+  LEFT JOIN notification_settings s ON s.user_id = m.user_id
+  WHERE m.user_id = u.user_id AND m.left_at IS NULL AND r.last_seq > m.read_seq
+    AND coalesce(m.muted_until, '-infinity') <= :now::timestamptz AND r.last_message_at >= :not_before::timestamptz
+    AND (coalesce(m.notify, s.notify, 'all') = 'all' OR r.room_type = 'direct' AND coalesce(m.notify, s.notify) = 'mentions')
+  ORDER BY r.last_message_at DESC LIMIT 50) m
+
+-- name: rooms_of_member
+SELECT room_id FROM room_members WHERE user_id = :user_id AND room_id = ANY (:room_ids) AND left_at IS NULL
+
+-- name: place_of_message
+SELECT m.room_id, m.seq FROM messages m JOIN room_members p ON p.room_id = m.room_id AND p.user_id = :user_id AND p.left_at IS NULL
+WHERE m.message_id = :message_id
+
+-- name: rooms_with_messages
+-- Of a user, newest activity first.
+SELECT r.room_id, r.last_seq FROM room_members m JOIN rooms r ON r.room_id = m.room_id
+WHERE m.user_id = :user_id AND m.left_at IS NULL AND r.last_seq > 0 ORDER BY r.last_message_at DESC, r.room_id DESC
+
+-- name: expiry_of_room
+-- Up to where it expired, and after how many days the rest does; 0 is for good. :days is what holds for rooms without a rule.
+SELECT r.expired_seq, coalesce(t.days, :days::integer) FROM rooms r LEFT JOIN room_retention t ON t.room_id = r.room_id
+WHERE r.room_id = :room_id
+
+-- name: note_oldest
+UPDATE rooms SET oldest_at = :oldest_at WHERE room_id = :room_id AND oldest_at IS DISTINCT FROM :oldest_at
+
+-- name: take_erasures
+DELETE FROM plain_erasures WHERE (room_id, seq) IN (SELECT room_id, seq FROM plain_erasures LIMIT :limit FOR UPDATE SKIP LOCKED)
+RETURNING room_id, seq, number
+
+-- name: next_deleted_room
+-- One that no other server is at work on.
+SELECT room_id, coalesce(last_seq, 0), held_seq, EXISTS (SELECT FROM legal_holds WHERE released_at IS NULL)
+FROM deleted_rooms ORDER BY deleted_at LIMIT 1 FOR UPDATE SKIP LOCKED
+
+-- name: hold_removed
+-- What a legal hold keeps of a deleted room, as the trigger does with what lies here.
+WITH looked_at AS (UPDATE deleted_rooms SET held_seq = :held_seq WHERE room_id = :room_id)
+INSERT INTO held_messages (room_id, seq, message_id, user_id, message_type, content, accepted_at)
+SELECT room_id, seq, message_id, user_id, message_type, content, accepted_at
+FROM unnest(:room_ids::bigint[], :seqs::bigint[], :message_ids::bigint[], :user_ids::bigint[], :client_ids::uuid[],
+            :types::text[], :contents::text[], :accepted::timestamptz[])
+  AS d (room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at)
+WHERE is_held(room_id, user_id) AND NOT EXISTS (SELECT FROM messages m WHERE m.room_id = d.room_id AND m.seq = d.seq)
+
+-- name: forget_imported
+-- What else is kept of messages of a deleted room, and went with the others by triggers.
+DELETE FROM imported_messages WHERE room_id = :room_id AND client_id IN (
+  SELECT client_id FROM imported_messages WHERE room_id = :room_id LIMIT :limit)
+
+-- name: forget_followers
+DELETE FROM thread_followers WHERE room_id = :room_id
+
+-- name: next_row
+SELECT room_id, seq FROM messages WHERE (room_id, seq) > (:room_id, :seq) ORDER BY room_id, seq LIMIT 1
+
+-- name: forget_erasures
+-- Of places to which messages are about to move. Waits for whoever is just erasing them.
+DELETE FROM plain_erasures WHERE room_id = :room_id AND seq = ANY (:seqs)
+
+-- name: list_erasures
+INSERT INTO plain_erasures (room_id, seq, number) SELECT :room_id::bigint, seq, :number::bigint FROM unnest(:seqs::bigint[]) AS d (seq)
+
+-- name: take_off_list
+-- Answers which places were still on it.
+DELETE FROM plain_erasures WHERE room_id = :room_id AND seq = ANY (:seqs) AND number = :number RETURNING seq
+
+-- name: rows_to_move
+-- To the millisecond: that store keeps no more, and nobody is told more.
+SELECT room_id, seq, message_id, user_id, client_id, message_type, content, date_trunc('milliseconds', accepted_at) FROM plain_rows
+WHERE room_id = :room_id AND seq BETWEEN :from_seq AND :to_seq ORDER BY seq
+
+-- name: begin_move
+-- Until the transaction ends, triggers know that what goes here is not gone.
+SELECT set_config('kodama.moving', 'on', true)
+
+-- name: delete_moved
+WITH oldest AS (
+  UPDATE rooms r SET oldest_at = m.accepted_at FROM messages m
+  WHERE r.room_id = :room_id AND m.room_id = r.room_id AND m.seq = r.expired_seq + 1 AND m.seq = ANY (:seqs))
+DELETE FROM messages WHERE room_id = :room_id AND seq = ANY (:seqs)
+
+-- name: next_place
+-- Of any message, wherever it lies, and where its room ends.
+SELECT room_id, CASE WHEN room_id = :room_id THEN :seq::bigint ELSE 0 END + 1, last_seq FROM rooms
+WHERE room_id >= :room_id AND last_seq > CASE WHEN room_id = :room_id THEN :seq::bigint ELSE 0 END ORDER BY room_id LIMIT 1
+
+-- name: seqs_here
+SELECT seq FROM messages WHERE room_id = :room_id AND seq BETWEEN :from_seq AND :to_seq
+
+-- name: left_here
+-- How many messages could move there; about as many when they are many.
+SELECT CASE WHEN reltuples < 100000 THEN (SELECT count(*) FROM plain_rows)
+  ELSE greatest(0, reltuples - (SELECT reltuples FROM pg_class WHERE oid = 'message_changes'::regclass))::bigint END
+FROM pg_class WHERE oid = 'messages'::regclass
+
+-- name: left_there
+-- The same of those that lie there.
+SELECT greatest(0, (SELECT coalesce(sum(last_seq), 0) FROM rooms) - CASE WHEN reltuples < 100000
+    THEN (SELECT count(*) FROM messages m WHERE EXISTS (SELECT FROM rooms r WHERE r.room_id = m.room_id)) ELSE reltuples::bigint END)::bigint
+FROM pg_class WHERE oid = 'messages'::regclass
+
+-- name: end_use
+UPDATE installation SET value = 'ended' WHERE key = 'plain.used'

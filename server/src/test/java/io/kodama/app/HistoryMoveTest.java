@@ -1,0 +1,104 @@
+package io.kodama.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.message.RoomId;
+import io.kodama.store.MessagePlace;
+import io.kodama.store.PlainMoves;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class HistoryMoveTest {
+
+  private static final MessagePlace MIDDLE = new MessagePlace(new RoomId(7), 100);
+
+  private final List<String> told = new ArrayList<>();
+
+  /** Two steps a round, of which the first finds so many messages. */
+  private static final class Moves implements PlainMoves {
+
+    private final Deque<Integer> rounds = new ArrayDeque<>();
+    private final List<MessagePlace> lost = new ArrayList<>();
+    private boolean isUsed = true;
+    private @Nullable Way begun;
+
+    Moves(Integer... found) {
+      rounds.addAll(List.of(found));
+    }
+
+    @Override
+    public void begin(Way way) {
+      begun = way;
+    }
+
+    @Override
+    public Step move(Way way, MessagePlace after) {
+      return after.equals(START) ? new Step(rounds.pop(), MIDDLE) : new Step(0, null);
+    }
+
+    @Override
+    public long left(Way way) {
+      return rounds.size();
+    }
+
+    @Override
+    public Look look(MessagePlace after) {
+      @Nullable MessagePlace next = after.equals(START) ? MIDDLE : null;
+      return new Look(new Step(10, next), after.equals(START) ? List.of() : lost);
+    }
+
+    @Override
+    public void endUse() {
+      isUsed = false;
+    }
+  }
+
+  private boolean run(Moves moves, PlainMoves.Way way) {
+    return new HistoryMove(moves, way, told::add).run();
+  }
+
+  @Test
+  void shouldGoOnUntilNothingIsLeftToMove() {
+    Moves moves = new Moves(500, 3, 0);
+
+    assertThat(run(moves, PlainMoves.Way.OUT)).isTrue();
+
+    assertThat(told).containsExactly("503 messages moved, 0 are in neither place.");
+    assertThat(moves.isUsed).isTrue();
+  }
+
+  @Test
+  void shouldLetServersDoWithoutTheStoreOnceAllIsBack() {
+    Moves moves = new Moves(500, 0);
+
+    assertThat(run(moves, PlainMoves.Way.BACK)).isTrue();
+
+    assertThat(moves.isUsed).isFalse();
+    assertThat(moves.begun).isEqualTo(PlainMoves.Way.BACK);
+  }
+
+  @Test
+  void shouldKeepTheStoreWhileSomeServerStillWritesToIt() {
+    Moves moves = new Moves(500, 9, 9, 9, 9, 9);
+
+    assertThat(run(moves, PlainMoves.Way.BACK)).isFalse();
+
+    assertThat(moves.isUsed).isTrue();
+    assertThat(told.getLast()).contains("cassandra.takes-new");
+  }
+
+  @Test
+  void shouldNameWhatIsLostAndKeepTheStore() {
+    Moves moves = new Moves(0);
+    moves.lost.add(MIDDLE);
+
+    assertThat(run(moves, PlainMoves.Way.BACK)).isFalse();
+
+    assertThat(told).first().asString().contains("message 100 of room 7");
+    assertThat(moves.isUsed).isTrue();
+  }
+}

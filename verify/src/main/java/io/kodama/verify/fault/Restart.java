@@ -1,0 +1,33 @@
+package io.kodama.verify.fault;
+
+import java.time.Duration;
+import java.util.Set;
+
+/** One part is asked to end, and started again at once. */
+record Restart(String target) implements Fault {
+
+  @Override
+  public Set<String> touches() {
+    return Set.of(target);
+  }
+
+  @Override
+  public Duration lasts() {
+    return Duration.ZERO;
+  }
+
+  @Override
+  public boolean countsFromBeginning() {
+    return true;
+  }
+
+  @Override
+  public void begin(Site site) {
+    site.part(target).stop();
+  }
+
+  @Override
+  public void heal(Site site) {
+    site.part(target).launch();
+  }
+}

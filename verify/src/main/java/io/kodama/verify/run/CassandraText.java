@@ -1,0 +1,77 @@
+package io.kodama.verify.run;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.Row;
+import io.kodama.verify.history.Event;
+import io.kodama.verify.history.Journal;
+import io.kodama.verify.people.Wordings;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Every text that is left in Cassandra. What has come into the database since is erased there some
+ * moments later, and what lies above the end of a room is no message.
+ *
+ * @param database says where rooms end, and what is still to be erased
+ * @param port of a node
+ */
+record CassandraText(StoreText database, int port) {
+
+  private static final String TABLE = "kodama.messages";
+  private static final Duration TO_ERASE = Duration.ofMinutes(1);
+
+  /** Writes down which wordings stand there. */
+  void search(Wordings wordings, Journal journal) throws SQLException, InterruptedException {
+    awaitErasures();
+    Map<Long, Long> ends = new HashMap<>();
+    try (Connection connection = database.connect();
+        PreparedStatement rooms =
+            connection.prepareStatement("SELECT room_id, last_seq FROM rooms");
+        ResultSet rows = rooms.executeQuery()) {
+      while (rows.next()) {
+        ends.put(rows.getLong(1), rows.getLong(2));
+      }
+    }
+    Set<Long> found = new TreeSet<>();
+    try (CqlSession session =
+        CqlSession.builder()
+            .addContactPoint(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+            .withLocalDatacenter("datacenter1")
+            .build()) {
+      for (Row row : session.execute("SELECT room, seq, content FROM " + TABLE)) {
+        String text = row.getString("content");
+        if (text != null && row.getLong("seq") <= ends.getOrDefault(row.getLong("room"), 0L)) {
+          found.addAll(wordings.all(text));
+        }
+      }
+    }
+    journal.write(at -> new Event.Found(at, "Cassandra's " + TABLE, List.copyOf(found)));
+  }
+
+  /** What is not erased by then is found. */
+  private void awaitErasures() throws SQLException, InterruptedException {
+    long deadline = System.nanoTime() + TO_ERASE.toNanos();
+    try (Connection connection = database.connect();
+        PreparedStatement left =
+            connection.prepareStatement("SELECT EXISTS (SELECT FROM plain_erasures)")) {
+      boolean isLeft = true;
+      while (isLeft && System.nanoTime() - deadline < 0) {
+        try (ResultSet row = left.executeQuery()) {
+          isLeft = row.next() && row.getBoolean(1);
+        }
+        TimeUnit.MILLISECONDS.sleep(500);
+      }
+    }
+  }
+}
