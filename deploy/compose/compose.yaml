@@ -44,6 +44,7 @@ x-kodama: &kodama
     rabbitmq-2: {condition: service_healthy, required: false}
     rabbitmq-3: {condition: service_healthy, required: false}
     sentinel-1: {condition: service_healthy}
+    cassandra: {condition: service_healthy, required: false}
 
 x-places: &places
   KODAMA_COMPOSITION: cluster
@@ -67,6 +68,8 @@ x-settings: &settings
   KODAMA_FILES_S3_BUCKET: kodama-files
   KODAMA_FILES_S3_ACCESS_KEY_FILE: /secrets/s3-access-key
   KODAMA_FILES_S3_SECRET_KEY_FILE: /secrets/s3-secret-key
+  # Where most messages lie, if it is said in .env; otherwise in PostgreSQL.
+  KODAMA_CASSANDRA_NODES: ${KODAMA_CASSANDRA_NODES:-}
   # Nginx: nobody else reaches the servers.
   KODAMA_HTTP_TRUSTED_PROXIES: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
 
@@ -268,6 +271,32 @@ services:
   sentinel-2: {<<: *sentinel, profiles: [full]}
   sentinel-3: {<<: *sentinel, profiles: [full]}
 
+  # Keeps most messages, where .env says so. One node, which bears no loss: three belong on machines of their own. ScyllaDB does as well.
+  cassandra:
+    <<: *confined
+    profiles: [cassandra]
+    image: cassandra:5.0.9
+    user: cassandra
+    # It unpacks native libraries there, and does not start without them.
+    tmpfs: ["/tmp:mode=1777,exec"]
+    mem_limit: 3g
+    stop_grace_period: 60s
+    # Without the image's own start, which writes into its configuration.
+    entrypoint: [cassandra, -f]
+    environment:
+      CASSANDRA_LOG_DIR: /tmp
+      MAX_HEAP_SIZE: 1G
+      JVM_EXTRA_OPTS: -Dcassandra.config=file:///etc/kodama/cassandra.yaml -Dcassandra.storagedir=/var/lib/cassandra
+    volumes:
+      - cassandra:/var/lib/cassandra
+      - ./cassandra.yaml:/etc/kodama/cassandra.yaml:ro
+    healthcheck:
+      test: [CMD, bash, -c, "exec 3<>/dev/tcp/$$(hostname)/9042"]
+      interval: 5s
+      timeout: 3s
+      retries: 5
+      start_period: 180s
+
   # What people send as files. Any other store that speaks S3 does as well: see "Files" in docs/operations.md.
   s3:
     <<: *confined
@@ -452,6 +481,7 @@ networks:
   outside: {}
 
 volumes:
+  cassandra:
   files:
   keys:
   postgres-1:

@@ -30,6 +30,9 @@ services:
   redis: ""
   # [amqp://host:port, …], all nodes
   rabbitmq: []
+  # [host:port, …], some nodes of a Cassandra or ScyllaDB, to keep most messages there; without any PostgreSQL has all. The secret may
+  # have the key cassandra-password.
+  cassandra: []
 
 # Any setting of docs/configuration.md, by its key: {ingest.partitions: 32, auth.admins: ada}
 settings:
@@ -131,7 +134,8 @@ networkPolicy:
   from:
     - {kubernetes.io/metadata.name: ingress-nginx}
     - {kubernetes.io/metadata.name: monitoring}
-  # PostgreSQL, Redis, its Sentinels, RabbitMQ with and without TLS, and a collector of traces. API pods also reach files.s3.endpoint.
+  # PostgreSQL, Redis, its Sentinels, RabbitMQ with and without TLS, and a collector of traces. The ports of services.cassandra
+  # are added, and API pods also reach files.s3.endpoint.
   servicePorts: [5432, 6379, 26379, 5671, 5672, 4318]
 
 # For the Prometheus operator.

@@ -18,11 +18,11 @@ FROM maven:3.9.16-eclipse-temurin-25 AS server
 WORKDIR /src
 COPY . ./
 COPY --from=web /src/web/app/dist web/app/dist
-RUN --mount=type=cache,target=/root/.m2 mvn -B -q -Dquick -pl server -am package
+RUN --mount=type=cache,target=/root/.m2 mvn -B -q -Dquick -pl cassandra -am package
 # The server is started once on the way, and its PostgreSQL refuses to be root.
 RUN install -d -o nobody /opt/kodama
 USER nobody
-RUN deploy/image/assemble /opt/kodama
+RUN deploy/image/assemble /opt/kodama && cp -r server/target/cassandra /opt/kodama/
 
 FROM debian:trixie-20261104-slim AS system
 COPY deploy/image/system /
@@ -35,6 +35,7 @@ COPY --from=system /image /
 # What changes rarely first: a new version of the server brings only its jar and the archive of its classes.
 COPY --from=server /opt/kodama/java /opt/kodama/java
 COPY --from=server /opt/kodama/lib /opt/kodama/lib
+COPY --from=server /opt/kodama/cassandra /opt/kodama/cassandra
 COPY --from=server /opt/kodama/kodama /opt/kodama/
 COPY --from=server /opt/kodama/kodama.jar /opt/kodama/kodama.aot /opt/kodama/
 ENV PATH=/opt/kodama:/usr/bin KODAMA_DATA_DIR=/data KODAMA_LOG_FORMAT=json

@@ -53,6 +53,11 @@ seccompProfile: {type: RuntimeDefault}
 - name: KODAMA_RABBIT_PASSWORD
   valueFrom: {secretKeyRef: {name: {{ .Values.secret }}, key: rabbitmq-password, optional: true}}
 {{ include "kodama.places" . }}
+{{- with .Values.services.cassandra }}
+- {name: KODAMA_CASSANDRA_NODES, value: {{ join "," . | quote }}}
+- name: KODAMA_CASSANDRA_PASSWORD
+  valueFrom: {secretKeyRef: {name: {{ $.Values.secret }}, key: cassandra-password, optional: true}}
+{{- end }}
 - {name: KODAMA_AUTH_KEY_FILE, value: /secrets/keys.json}
 {{- range $key, $value := .Values.settings }}
 - name: KODAMA_{{ $key | upper | replace "." "_" | replace "-" "_" }}

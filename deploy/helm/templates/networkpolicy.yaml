@@ -24,6 +24,13 @@ spec:
         {{- range .Values.networkPolicy.servicePorts }}
         - {port: {{ . }}, protocol: TCP}
         {{- end }}
+        {{- $ofCassandra := list }}
+        {{- range .Values.services.cassandra }}
+        {{- $ofCassandra = splitList ":" . | rest | first | default "9042" | append $ofCassandra | uniq }}
+        {{- end }}
+        {{- range $ofCassandra }}
+        - {port: {{ . }}, protocol: TCP}
+        {{- end }}
 {{- with .Values.files.s3 }}
 {{- if .bucket }}
 {{- $place := urlParse (.endpoint | default "https://s3.amazonaws.com") }}

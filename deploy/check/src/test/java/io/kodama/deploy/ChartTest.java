@@ -137,6 +137,27 @@ class ChartTest {
   }
 
   @Test
+  void shouldTellServersOfCassandraWhereThereIsOne() {
+    assertThat(render(LEAST).toString()).doesNotContain("CASSANDRA");
+
+    Map<String, Object> nodes =
+        Map.of("services.cassandra[0]", "one:9142", "services.cassandra[1]", "two");
+    List<Map<String, Object>> objects = render(LEAST, nodes);
+
+    assertThat(objects).allSatisfy(ChartTest::isAccepted);
+    assertThat(objects)
+        .filteredOn(object -> "Deployment".equals(object.get("kind")))
+        .hasSize(4)
+        .allSatisfy(
+            server ->
+                assertThat(server.toString())
+                    .contains("{name=KODAMA_CASSANDRA_NODES, value=one:9142,two}")
+                    .contains("key=cassandra-password"));
+    assertThat(objects.toString())
+        .contains("{port=9142, protocol=TCP}, {port=9042, protocol=TCP}]");
+  }
+
+  @Test
   void shouldLeadPeopleThroughAGateway() {
     Map<String, Object> route =
         Map.of(

@@ -61,7 +61,8 @@ class ComposeTest {
   /** runc before 1.1.8, which Debian 12 has, gives a folder in memory the mode that it had. */
   @Test
   void shouldWriteToMemoryOnlyWhereEverybodyMay() {
-    Set<String> open = Set.of("/tmp:mode=1777", "/var/run/postgresql:mode=1777");
+    Set<String> open =
+        Set.of("/tmp:mode=1777", "/tmp:mode=1777,exec", "/var/run/postgresql:mode=1777");
     services.forEach(
         (name, service) -> {
           for (String folder : strings(service.get("tmpfs"))) {

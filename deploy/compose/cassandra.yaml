@@ -1,0 +1,11 @@
+# What Cassandra is told; the rest has its defaults. It listens at the container's own address.
+cluster_name: kodama
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+endpoint_snitch: SimpleSnitch
+num_tokens: 16
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters: [{seeds: cassandra}]
+# What is acknowledged lies on the disk. The thread that writes waits for it, hence many of them.
+commitlog_sync: batch
+concurrent_writes: 64
