@@ -4,7 +4,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** What starts servers and ends them takes longest, and waits most: it is not begun last. */
 const FIRST = /(cluster|delivery|uploads)\.test\.ts$/;
-/** What measures time has the machine for itself: it comes last, when the tests beside the browser's are over. */
+/** What measures time has the machine for itself: it comes last, and `./kodama test` runs it when all else is over. */
 const ALONE = "test/speed.test.ts";
 
 class LongestFirst extends BaseSequencer {
