@@ -1,18 +1,22 @@
 import { randomUUID } from "node:crypto";
 import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { type Account, account, pour } from "../src/accounts.js";
 import { launch, message, openSearch, searchField, sidebar, Visitor } from "../src/browser.js";
+import { KodamaServer } from "../src/server.js";
 
-const url = inject("url");
 const SOON = { timeout: 10_000 };
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 let browser: Browser;
+let server: KodamaServer;
+let url: string;
 
+// Not the shared one: on a busy machine its index is minutes behind what other tests have poured in.
 beforeAll(async () => {
-  browser = await launch();
+  [browser, server] = await Promise.all([launch(), KodamaServer.start()]);
+  url = server.url;
 });
-afterAll(() => browser.close());
+afterAll(() => Promise.all([browser.close(), server.close()]));
 
 /** Two people in a group in which one of them has said something, which can be found by now. */
 async function talk(name: string, texts: readonly string[]) {
