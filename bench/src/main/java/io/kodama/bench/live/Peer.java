@@ -7,6 +7,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,7 +21,8 @@ public enum Peer {
   MOSQUITTO("Mosquitto", "mosquitto", false),
   BARE("a bare loop", "", false);
 
-  private static final int ATTEMPTS = 100;
+  /** On a busy machine a JVM needs many seconds. */
+  private static final Duration TO_START = Duration.ofMinutes(1);
 
   private final String title;
   private final String program;
@@ -77,7 +79,8 @@ public enum Peer {
             .redirectOutput(folder.resolve(name().toLowerCase(Locale.ROOT) + ".log").toFile())
             .start();
     Running running = new Running(process, URI.create("ws://127.0.0.1:" + port));
-    for (int i = 0; i < ATTEMPTS && process.isAlive(); i++) {
+    long deadline = System.nanoTime() + TO_START.toNanos();
+    while (process.isAlive() && System.nanoTime() - deadline < 0) {
       try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
         return running;
       } catch (IOException e) {
