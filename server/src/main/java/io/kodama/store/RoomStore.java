@@ -108,7 +108,10 @@ public interface RoomStore {
   /** Who publishes live events in these rooms, where somebody has chosen. */
   Map<RoomId, EventsFrom> publishers(Collection<RoomId> rooms);
 
-  /** The same of one room, which others may publish in if nobody has chosen. */
+  /** What rooms are to people who come for live events, each in its place; nothing of no room. */
+  List<Optional<LiveTerms>> liveTerms(List<Visit> visits);
+
+  /** Who publishes in one room, also if nobody has chosen. */
   default EventsFrom publishers(Room room) {
     return publishers(List.of(room.roomId()))
         .getOrDefault(room.roomId(), EventsFrom.usual(room.type()));
@@ -251,6 +254,14 @@ public interface RoomStore {
       return new RoomSummary(room, role, readSeq, unread, newLastMessage, directPeer);
     }
   }
+
+  /** Somebody in a room, member or not. */
+  record Visit(RoomId roomId, UserId userId) {}
+
+  /**
+   * @param role of the visitor; null for who is no member
+   */
+  record LiveTerms(RoomType type, boolean archived, EventsFrom from, @Nullable Role role) {}
 
   record ReadMark(RoomId roomId, UserId userId, long seq) {}
 

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -99,18 +98,27 @@ public final class LiveEvents implements AutoCloseable {
     return clock;
   }
 
+  /** Blocks. */
+  @FunctionalInterface
+  interface Question {
+    Answer ask(Rights rights) throws InterruptedException;
+  }
+
   /**
    * Asks the store, and hands the answer to the loop: null when the store is away.
    *
    * @param then on the loop
    */
-  void ask(Function<Rights, Answer> question, LiveLoop loop, Consumer<@Nullable Answer> then) {
+  void ask(Question question, LiveLoop loop, Consumer<@Nullable Answer> then) {
     virtualThreads.execute(
         () -> {
           Answer answer;
           try {
-            answer = question.apply(rights);
+            answer = question.ask(rights);
           } catch (StoreUnavailableException e) {
+            answer = null;
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // the gateway is closing
             answer = null;
           }
           Answer told = answer;

@@ -98,7 +98,7 @@ public final class LiveSession {
     } else {
       watched.put(room, Optional.empty());
       events.ask(
-          rights -> rights.toWatch(room),
+          rights -> rights.toWatch(room, userId),
           loop,
           answer -> admit(room, answer, () -> refuse(frame, text, answer)));
     }
@@ -131,7 +131,8 @@ public final class LiveSession {
     if (watched.containsKey(room)) {
       leave(room);
       watched.put(room, Optional.empty());
-      events.ask(rights -> rights.toWatch(room), loop, answer -> admit(room, answer, () -> {}));
+      events.ask(
+          rights -> rights.toWatch(room, userId), loop, answer -> admit(room, answer, () -> {}));
     }
   }
 

@@ -1,16 +1,18 @@
 package io.kodama.gateway.live;
 
 import io.kodama.message.Role;
-import io.kodama.message.Room;
 import io.kodama.message.RoomId;
 import io.kodama.message.RoomType;
 import io.kodama.message.UserId;
+import io.kodama.runtime.Combiner;
 import io.kodama.store.RoomStore;
-import io.kodama.store.RoomStore.Membership;
+import io.kodama.store.RoomStore.LiveTerms;
+import io.kodama.store.RoomStore.Visit;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * Who may watch a room and who may publish there. Answers are good for some seconds, or until
@@ -19,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Rights {
 
   private static final long LIFE_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final int AT_ONCE = 500;
 
   /** What somebody may do. */
   enum Right {
@@ -36,13 +39,14 @@ final class Rights {
    */
   record Answer(Right right, long sinceNanos) {}
 
-  private final RoomStore rooms;
+  /** Thousands who publish each ask every few seconds: that is a few statements, not thousands. */
+  private final Combiner<Visit, Optional<LiveTerms>> store;
 
   /** When something about a room changed, for those of the last seconds. */
   private final Map<RoomId, Long> changed = new ConcurrentHashMap<>();
 
   Rights(RoomStore rooms) {
-    this.rooms = rooms;
+    this.store = new Combiner<>(AT_ONCE, _ -> 1, rooms::liveTerms);
   }
 
   void changed(RoomId room) {
@@ -62,29 +66,34 @@ final class Rights {
   }
 
   /** Whether somebody may watch a room that they are no member of. */
-  Answer toWatch(RoomId room) {
-    long now = System.nanoTime();
-    boolean isOpen = rooms.find(room).filter(found -> found.type() == RoomType.CHANNEL).isPresent();
-    return new Answer(isOpen ? Right.YES : Right.NOT_FOUND, now);
+  Answer toWatch(RoomId room, UserId user) throws InterruptedException {
+    return ask(room, user, terms -> isOpen(terms) ? Right.YES : Right.NOT_FOUND);
   }
 
-  Answer toPublish(RoomId room, UserId user) {
-    long now = System.nanoTime();
-    Optional<Membership> place = rooms.membership(room, user);
-    Right right =
-        place.isPresent()
-            ? of(place.get().room(), place.get().role())
-            : toWatch(room).right() == Right.YES ? Right.NOT_ALLOWED : Right.NOT_FOUND;
-    return new Answer(right, now);
+  Answer toPublish(RoomId room, UserId user) throws InterruptedException {
+    return ask(room, user, Rights::toPublish);
   }
 
-  private Right of(Room room, Role role) {
+  private Answer ask(RoomId room, UserId user, Function<LiveTerms, Right> rule)
+      throws InterruptedException {
+    long now = System.nanoTime();
+    return new Answer(store.ask(new Visit(room, user)).map(rule).orElse(Right.NOT_FOUND), now);
+  }
+
+  private static boolean isOpen(LiveTerms terms) {
+    return terms.type() == RoomType.CHANNEL;
+  }
+
+  private static Right toPublish(LiveTerms terms) {
+    if (terms.role() == null) {
+      return isOpen(terms) ? Right.NOT_ALLOWED : Right.NOT_FOUND;
+    }
     boolean may =
-        switch (rooms.publishers(room)) {
+        switch (terms.from()) {
           case MEMBERS -> true;
-          case ADMINS -> role != Role.MEMBER;
+          case ADMINS -> terms.role() != Role.MEMBER;
           case BACKEND -> false;
         };
-    return may && !room.archived() ? Right.YES : Right.NOT_ALLOWED;
+    return may && !terms.archived() ? Right.YES : Right.NOT_ALLOWED;
   }
 }

@@ -16,6 +16,7 @@ import io.kodama.store.RoomStore;
 import io.kodama.store.Slice;
 import io.kodama.store.UnknownCursorException;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,6 +54,7 @@ public final class PostgresRoomStore implements RoomStore {
   private static final Sql DELETE_MEMBERS = Sql.of("rooms", "delete_members");
   private static final Sql DELETE_CURSORS = Sql.of("rooms", "delete_cursors");
   private static final Sql PUBLISHERS = Sql.of("rooms", "publishers_chosen");
+  private static final Sql LIVE_TERMS = Sql.of("rooms", "live_terms");
   private static final Sql CHOOSE_PUBLISHERS = Sql.of("rooms", "choose_publishers");
   private static final Sql ARCHIVED = Sql.of("rooms", "archived_rooms");
   private static final Sql ADVANCE_READS = Sql.of("rooms", "advance_reads");
@@ -416,15 +418,44 @@ public final class PostgresRoomStore implements RoomStore {
           try (Query statement = PUBLISHERS.on(connection)) {
             statement.setLongs("room_ids", rooms, RoomId::value);
             return statement
-                .all(
-                    row ->
-                        Map.entry(
-                            new RoomId(row.getLong(1)),
-                            EventsFrom.valueOf(row.getString(2).toUpperCase(Locale.ROOT))))
+                .all(row -> Map.entry(new RoomId(row.getLong(1)), eventsFrom(row.getString(2))))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
           }
         });
+  }
+
+  private static EventsFrom eventsFrom(String word) {
+    return EventsFrom.valueOf(word.toUpperCase(Locale.ROOT));
+  }
+
+  @Override
+  public List<Optional<LiveTerms>> liveTerms(List<Visit> visits) {
+    return database.autocommit(
+        "read what " + visits.size() + " people may do with live events",
+        connection -> {
+          try (Query statement = LIVE_TERMS.on(connection)) {
+            statement.setLongs("room_ids", visits, visit -> visit.roomId().value());
+            statement.setLongs("user_ids", visits, visit -> visit.userId().value());
+            return statement.all(PostgresRoomStore::terms);
+          }
+        });
+  }
+
+  private static Optional<LiveTerms> terms(ResultSet row) throws SQLException {
+    String kind = row.getString(1);
+    if (kind == null) {
+      return Optional.empty();
+    }
+    RoomType type = RoomType.valueOf(kind.toUpperCase(Locale.ROOT));
+    String from = row.getString(3);
+    String role = row.getString(4);
+    return Optional.of(
+        new LiveTerms(
+            type,
+            row.getBoolean(2),
+            from == null ? EventsFrom.usual(type) : eventsFrom(from),
+            role == null ? null : Rows.role(role)));
   }
 
   @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.kodama.message.EventsFrom;
 import io.kodama.message.Message;
 import io.kodama.message.Role;
 import io.kodama.message.Room;
@@ -18,6 +19,7 @@ import io.kodama.store.RoomHead;
 import io.kodama.store.RoomStore.Added;
 import io.kodama.store.RoomStore.Created;
 import io.kodama.store.RoomStore.Departure;
+import io.kodama.store.RoomStore.LiveTerms;
 import io.kodama.store.RoomStore.Member;
 import io.kodama.store.RoomStore.Membership;
 import io.kodama.store.RoomStore.MovedMark;
@@ -26,6 +28,7 @@ import io.kodama.store.RoomStore.ReadMark;
 import io.kodama.store.RoomStore.Removed;
 import io.kodama.store.RoomStore.RoomPosition;
 import io.kodama.store.RoomStore.RoomSummary;
+import io.kodama.store.RoomStore.Visit;
 import io.kodama.store.Slice;
 import io.kodama.store.UnknownCursorException;
 import java.util.ArrayList;
@@ -466,5 +469,33 @@ class PostgresRoomStoreIT {
 
     assertThat(membersCount(room)).isEqualTo(13);
     assertThat(store.rooms.members(room, null, 100).items()).hasSize(13);
+  }
+
+  @Test
+  void shouldSayWhatRoomsAreToManyWhoComeForLiveEvents() {
+    RoomId group = newId();
+    RoomId channel = newId();
+    store.rooms.create(new NewRoom(group, RoomType.GROUP, "g", ann, List.of(ann, bob), NOW));
+    store.rooms.create(
+        new NewRoom(channel, RoomType.CHANNEL, "c" + channel, ann, List.of(ann), NOW));
+    store.rooms.choosePublishers(group, EventsFrom.BACKEND);
+
+    List<Visit> visits =
+        List.of(
+            new Visit(channel, eve),
+            new Visit(newId(), ann),
+            new Visit(group, bob),
+            new Visit(channel, ann),
+            new Visit(group, bob));
+
+    Optional<LiveTerms> ofBob =
+        Optional.of(new LiveTerms(RoomType.GROUP, false, EventsFrom.BACKEND, Role.MEMBER));
+    assertThat(store.rooms.liveTerms(visits))
+        .containsExactly(
+            Optional.of(new LiveTerms(RoomType.CHANNEL, false, EventsFrom.ADMINS, null)),
+            Optional.empty(),
+            ofBob,
+            Optional.of(new LiveTerms(RoomType.CHANNEL, false, EventsFrom.ADMINS, Role.OWNER)),
+            ofBob);
   }
 }
