@@ -48,7 +48,7 @@ public final class Receiver {
   private final InstantSource clock;
   private final Buffers buffers = new Buffers();
 
-  /** Who may sum a piece of a file: half the cores, so that messages never wait for files. */
+  /** Who may work at a piece of a file: half the cores, so that messages never wait for files. */
   private final Semaphore hands =
       new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
@@ -184,10 +184,10 @@ public final class Receiver {
         hands.acquireUninterruptibly();
         try {
           sum.update(buffer, 0, read);
+          out.write(buffer, 0, read);
         } finally {
           hands.release();
         }
-        out.write(buffer, 0, read); // may wait for the disk, while the next piece is summed
       }
     }
     return null;

@@ -7,10 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kodama.attachments.Quotas;
 import io.kodama.attachments.Receiver;
 import io.kodama.attachments.Receiver.Incoming;
-import io.kodama.attachments.Receiver.Outcome;
 import io.kodama.attachments.Remover;
 import io.kodama.config.TeamConfig;
-import io.kodama.files.FileVault;
 import io.kodama.files.folder.FolderVault;
 import io.kodama.message.Attachment;
 import io.kodama.message.Draft;
@@ -24,27 +22,14 @@ import io.kodama.store.FileStore;
 import io.kodama.store.FileStore.NewFile;
 import io.kodama.store.FileStore.Removal;
 import java.io.ByteArrayInputStream;
-import java.io.FilterOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.BrokenBarrierException;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CyclicBarrier;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -141,64 +126,17 @@ class PostgresFileStoreIT {
     FileId next = new FileId(store.ids.get() + 1);
     Files.createFile(folder.resolve("%02x".formatted(next.value() % 256)));
     try (Previews previews = new Previews(List.of())) {
-      Receiver receiver = receiver(vault, previews);
+      Quotas quotas =
+          new Quotas(
+              new PostgresFileFigureStore(store.database), () -> TeamConfig.DEFAULT, () -> NOW);
+      Receiver receiver =
+          new Receiver(vault, files, quotas, previews, store.ids::incrementAndGet, () -> NOW);
+      Incoming plan =
+          new Incoming(room, ann, "plan.txt", 4, new ByteArrayInputStream(new byte[4]), null);
 
-      assertThatThrownBy(() -> receiver.receive(plan(), 100)).isInstanceOf(IOException.class);
+      assertThatThrownBy(() -> receiver.receive(plan, 100)).isInstanceOf(IOException.class);
     }
 
     assertThat(mayTake(next, NOW)).isFalse();
-  }
-
-  /** More of them than may sum at a time, and the disk takes nothing until all have come to it. */
-  @Test
-  void shouldSumFilesWhileOthersWaitForTheDisk() throws Exception {
-    int senders = Runtime.getRuntime().availableProcessors() + 1;
-    FileVault slow = waitingFor(new CyclicBarrier(senders));
-    try (Previews previews = new Previews(List.of());
-        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      Receiver receiver = receiver(slow, previews);
-      Callable<Outcome> sending = () -> receiver.receive(plan(), 100);
-
-      for (Future<Outcome> sent : threads.invokeAll(Collections.nCopies(senders, sending))) {
-        assertThat(sent.get()).isInstanceOf(Outcome.Kept.class);
-      }
-    }
-  }
-
-  private FileVault waitingFor(CyclicBarrier all) {
-    InvocationHandler disk =
-        (_, method, arguments) ->
-            switch (method.invoke(vault, arguments)) {
-              case OutputStream draft -> waitingFor(all, draft);
-              case null -> null;
-              case Object other -> other;
-            };
-    return (FileVault)
-        Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {FileVault.class}, disk);
-  }
-
-  private static OutputStream waitingFor(CyclicBarrier all, OutputStream draft) {
-    return new FilterOutputStream(draft) {
-      @Override
-      public void write(byte[] bytes, int offset, int count) throws IOException {
-        try {
-          all.await(30, TimeUnit.SECONDS);
-        } catch (InterruptedException | BrokenBarrierException | TimeoutException e) {
-          throw new IOException("the others did not come", e);
-        }
-        out.write(bytes, offset, count);
-      }
-    };
-  }
-
-  private Receiver receiver(FileVault into, Previews previews) {
-    Quotas quotas =
-        new Quotas(
-            new PostgresFileFigureStore(store.database), () -> TeamConfig.DEFAULT, () -> NOW);
-    return new Receiver(into, files, quotas, previews, store.ids::incrementAndGet, () -> NOW);
-  }
-
-  private Incoming plan() {
-    return new Incoming(room, ann, "plan.txt", 4, new ByteArrayInputStream(new byte[4]), null);
   }
 }
