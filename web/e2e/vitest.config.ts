@@ -26,7 +26,13 @@ export const SOURCES = {
  * What fails once on a busy machine is run again; the report says so. Files share what they import, as
  * none changes it.
  */
-const PATIENCE = { testTimeout: 120_000, hookTimeout: 120_000, retry: 1, isolate: false };
+const PATIENCE = {
+  testTimeout: 120_000,
+  hookTimeout: 120_000,
+  retry: 1,
+  isolate: false,
+  expect: { poll: { timeout: 20_000 } },
+};
 
 export default defineConfig({
   ...SOURCES,

@@ -109,7 +109,9 @@ test("should let an administrator show somebody out, and back in, and remove the
   await choose("Deactivate");
   await dialog.getByRole("button", { name: "Deactivate" }).click();
   await page.getByText("Deactivated").waitFor();
-  await expect.poll(() => eve.api.me().catch((refusal) => refusal.status)).toBe(401);
+  // Within a second, as is promised.
+  const asking = () => eve.api.me().catch((refusal) => refusal.status);
+  await expect.poll(asking, { timeout: 1_000 }).toBe(401);
   await choose("Let return");
   await page.getByText("Deactivated").waitFor({ state: "detached" });
 
