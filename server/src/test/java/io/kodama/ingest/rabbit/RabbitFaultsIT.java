@@ -194,7 +194,11 @@ class RabbitFaultsIT {
     broker.node().control("set_vm_memory_high_watermark", "absolute", "1GB");
 
     await().atMost(PATIENCE).until(log::isReady);
-    assertThat(join(append(5, 6).getFirst())).isEqualTo(new Receipt.Durable());
+    // As a client does: a broker that has just come round may need more than the second it is
+    // given.
+    await()
+        .atMost(PATIENCE)
+        .until(() -> join(append(5, 6).getFirst()), new Receipt.Durable()::equals);
     assertThat(firstReadings(6)).isEqualTo(drafts(ROOM, 0, 6));
   }
 

@@ -447,13 +447,7 @@ class RedisPresenceIT extends PresenceContractTest {
   void shouldKeepTwentyThousandSessionsWithAFewCommands() {
     PresenceConfig config = new PresenceConfig(Duration.ofMillis(1500), GRACE);
     RedisPresence presence = node(config, MAX_DEVICES).presence();
-    List<UserId> users =
-        LongStream.range(0, 20_000)
-            .mapToObj(i -> new UserId(400_000_000_000_000_000L + (i << 12)))
-            .toList();
-    long memoryBefore = fact("memory", "used_memory");
-    connectAll(presence, "kodama-1-0123456789ab", users);
-    await().atMost(LATE).until(() -> get(presence.onlineUsers()) == 20_000);
+    connectTwentyThousand(presence);
 
     long before = fact("stats", "total_commands_processed");
     long start = System.nanoTime();
@@ -463,13 +457,40 @@ class RedisPresenceIT extends PresenceContractTest {
 
     assertThat(get(presence.onlineUsers())).isEqualTo(20_000);
     assertThat(perSecond).as("commands each second, scripts' own among them").isLessThan(100);
-    // Redis gives back the buffers of connections, and a table that grew, in its own time.
-    await("bytes a user")
-        .atMost(LATE)
-        .until(() -> (fact("memory", "used_memory") - memoryBefore) / 20_000, each -> each < 600);
 
     observer.send(commands -> commands.flushall()).join();
     await().atMost(LATE).until(() -> get(presence.onlineUsers()) == 20_000);
+  }
+
+  /**
+   * With a long lease: one that runs out on a busy machine leaves its users among the last seen.
+   */
+  @Test
+  void shouldKeepASessionInSixHundredBytes() {
+    RedisPresence presence = node().presence();
+    long before = dataBytes();
+
+    connectTwentyThousand(presence);
+
+    // Redis gives back a table that grew in its own time.
+    await("bytes a user")
+        .atMost(LATE)
+        .until(() -> (dataBytes() - before) / 20_000, each -> each < 600);
+  }
+
+  /** Without the buffers of connections and the log of slow commands, which grow with the load. */
+  private long dataBytes() {
+    observer.send(commands -> commands.slowlogReset()).join();
+    return fact("memory", "used_memory") - fact("memory", "mem_clients_normal");
+  }
+
+  private void connectTwentyThousand(Presence presence) {
+    List<UserId> users =
+        LongStream.range(0, 20_000)
+            .mapToObj(i -> new UserId(400_000_000_000_000_000L + (i << 12)))
+            .toList();
+    connectAll(presence, "kodama-1-0123456789ab", users);
+    await().atMost(LATE).until(() -> get(presence.onlineUsers()) == 20_000 && leases() == 1);
   }
 
   @Test
