@@ -1,4 +1,5 @@
 // A price board with 500 symbols: node examples/live/prices/start.mjs
+import { setTimeout as pause } from "node:timers/promises";
 import { kodama, serve } from "../kodama.mjs";
 
 const chat = await kodama();
@@ -11,12 +12,12 @@ const prices = new Map(Array.from({ length: 500 }, (_, i) => [`s${String(i).padS
 
 // Five times a second a hundred prices change. Each is a value that the room keeps: whoever reads slowly gets the
 // newest of each symbol and not all that it has been, and who opens the page has the whole board at once.
-for (const all = [...prices.keys()]; ; await new Promise((next) => setTimeout(next, 200))) {
-  const changed = prices.size === all.length && !prices.sent ? all : all.filter(() => Math.random() < 0.2);
-  prices.sent = true;
+const all = [...prices.keys()];
+for (let changed = all; ; changed = all.filter(() => Math.random() < 0.2)) {
   const events = changed.map((name) => {
     prices.set(name, prices.get(name) * (1 + (Math.random() - 0.5) / 100));
     return { room_id: room, name, data: Number(prices.get(name).toFixed(2)), keep: "last" };
   });
   await chat.call("POST", "/admin/events", { events }).catch((failure) => console.error(String(failure)));
+  await pause(200);
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
-import { launchWhole, Visitor } from "../src/browser.js";
+import { launch, Visitor } from "../src/browser.js";
 import { KodamaServer } from "../src/server.js";
 
 /** The examples of live events, as somebody starts them. */
@@ -17,10 +17,12 @@ let running: ChildProcess | undefined;
 
 beforeAll(async () => {
   process.env["KODAMA_API_KEY"] = KEY;
-  [browser, server] = await Promise.all([launchWhole(), KodamaServer.start()]);
+  [browser, server] = await Promise.all([launch(), KodamaServer.start()]);
   delete process.env["KODAMA_API_KEY"];
 });
 afterEach(async () => {
+  // A page that stays open goes on drawing what its room says.
+  await Promise.all(browser.contexts().map((context) => context.close()));
   if (running) {
     running.kill();
     await once(running, "exit");
@@ -31,21 +33,27 @@ afterAll(async () => {
   await Promise.all([browser.close(), server.close()]);
 });
 
-/** Starts an example, and opens its page in two windows. */
-async function open(name: string, env: NodeJS.ProcessEnv = {}): Promise<readonly [Page, Page]> {
+/** Starts an example, and says where its page is. */
+async function start(name: string, env: NodeJS.ProcessEnv = {}): Promise<string> {
   running = spawn(process.execPath, [join(EXAMPLES, name, "start.mjs")], {
     env: { ...process.env, KODAMA_URL: server.url, KODAMA_KEY: KEY, PORT: "0", ...env },
     stdio: ["ignore", "pipe", "inherit"],
   });
   const lines = createInterface({ input: running.stdout as NodeJS.ReadableStream });
   const [url] = await once(lines, "line");
-  const pages = [await Visitor.open(browser, url), await Visitor.open(browser, url)] as const;
-  await Promise.all(pages.map(({ page }) => page.goto("/")));
-  return [pages[0].page, pages[1].page];
+  return url;
 }
 
+async function visit(url: string): Promise<Page> {
+  const { page } = await Visitor.open(browser, url);
+  await page.goto("/");
+  return page;
+}
+
+const visitTwice = (url: string) => Promise.all([visit(url), visit(url)]);
+
 test("should show a live room with a score, hearts and a chat", async () => {
-  const [one, other] = await open("show", { GOAL_MS: "500" });
+  const [one, other] = await visitTwice(await start("show", { GOAL_MS: "500" }));
   await other.getByText("2 watch").waitFor();
   await one.getByRole("textbox").fill("What a goal!");
   await one.getByRole("textbox").press("Enter");
@@ -56,14 +64,14 @@ test("should show a live room with a score, hearts and a chat", async () => {
 });
 
 test("should show 500 prices at once, and how they change", async () => {
-  const [one] = await open("prices");
-  await one.getByText("500 symbols").waitFor();
+  const one = await visit(await start("prices"));
+  await expect.poll(() => one.locator("#count").textContent(), { timeout: 60_000 }).toBe("500");
   await one.locator(".down").first().waitFor();
   await expect.poll(() => one.locator("#rate").textContent().then(Number)).toBeGreaterThan(100);
 });
 
 test("should draw what sensors say by MQTT, and raise an alarm", async () => {
-  const [one] = await open("sensors");
+  const one = await visit(await start("sensors"));
   await expect.poll(() => one.locator("polyline").count(), { timeout: 60_000 }).toBe(3);
   await one
     .getByText(/🔥 boiler-\d has 9\d\.\d °C/)
@@ -75,7 +83,7 @@ const text = (page: Page) => page.getByLabel("Document");
 
 async function openDocument(): Promise<readonly [Page, Page]> {
   execFileSync("npm", ["run", "prestart"], { cwd: join(EXAMPLES, "document"), stdio: "ignore" });
-  const pages = await open("document");
+  const pages = await visitTwice(await start("document"));
   await Promise.all(pages.map((page) => page.getByText("online").waitFor()));
   return pages;
 }
