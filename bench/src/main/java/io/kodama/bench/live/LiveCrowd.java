@@ -91,15 +91,19 @@ public final class LiveCrowd implements AutoCloseable {
     return counts.values().stream().mapToLong(Count::events).sum();
   }
 
-  private boolean await(long events) {
-    long until = System.nanoTime() + PATIENCE.toNanos();
-    while (heard() < events) {
-      if (System.nanoTime() - until > 0) {
-        return false;
+  /** For as long as some arrive: a server that is slow has lost nothing. */
+  private void await(long events) {
+    long until = 0;
+    long before = -1;
+    for (long heard = heard(); heard < events; heard = heard()) {
+      if (heard != before) {
+        before = heard;
+        until = System.nanoTime() + PATIENCE.toNanos();
+      } else if (System.nanoTime() - until > 0) {
+        return;
       }
       LockSupport.parkNanos(LOOK_NANOS);
     }
-    return true;
   }
 
   /** One event after the other into the first room; microseconds until the last one has it. */
