@@ -103,7 +103,7 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
     this.writeQueue = new WriteQueue(handlers.config().outboxBytes());
     this.allowance = new Allowance(handlers.config());
     this.seats = new Seats(this, shard, handlers.feeds());
-    this.silence = new Silence(handlers.config().heartbeat(), LoopShard.TICK);
+    this.silence = new Silence(handlers.config().heartbeat(), LoopShard.TICK, id);
     this.backpressure = new Backpressure(channel);
     this.sending = new Line(shard::execute);
     this.state = new AwaitingHello(System.nanoTime() + handlers.config().helloTimeout().toNanos());

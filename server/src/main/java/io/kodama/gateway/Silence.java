@@ -21,12 +21,16 @@ final class Silence {
 
   private final int heartbeat;
   private int ticks;
+  private int pingAt;
 
   /**
    * @param heartbeat how long one may be silent before being asked; at least one tick
+   * @param number of the connection. The first ping comes early by up to half a heartbeat, so that
+   *     thousands who came in one moment are not asked in one moment for ever after.
    */
-  Silence(Duration heartbeat, Duration tick) {
+  Silence(Duration heartbeat, Duration tick, long number) {
     this.heartbeat = (int) Math.max(1, heartbeat.dividedBy(tick));
+    this.pingAt = this.heartbeat - Math.floorMod(number, (this.heartbeat + 1) / 2);
   }
 
   /** Something was heard. */
@@ -37,7 +41,8 @@ final class Silence {
   /** Another tick has passed. */
   Due tick() {
     ticks++;
-    if (ticks == heartbeat) {
+    if (ticks == pingAt) {
+      pingAt = heartbeat;
       return Due.PING;
     }
     return ticks > 2 * heartbeat ? Due.CLOSE : Due.NOTHING;

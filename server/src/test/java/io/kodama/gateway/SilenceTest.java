@@ -2,11 +2,14 @@ package io.kodama.gateway;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.gateway.Silence.Due;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +21,7 @@ class SilenceTest {
 
   @Test
   void shouldAskOnceAfterAHeartbeatAndGiveUpAfterAnother() {
-    Silence silence = new Silence(ofSeconds(3), ofSeconds(1));
+    Silence silence = new Silence(ofSeconds(3), ofSeconds(1), 0);
 
     assertThat(ticks(silence, 7))
         .containsExactly(
@@ -26,8 +29,25 @@ class SilenceTest {
   }
 
   @Test
+  void shouldSpreadTheFirstPingsOfThoseWhoCameTogether() {
+    List<List<Due>> all =
+        LongStream.range(0, 130)
+            .mapToObj(number -> ticks(new Silence(ofSeconds(25), ofSeconds(1), number), 51))
+            .toList();
+
+    assertThat(all.stream().collect(groupingBy(dues -> dues.indexOf(Due.PING) + 1, counting())))
+        .hasSize(13)
+        .allSatisfy(
+            (tick, asked) -> {
+              assertThat(tick).isBetween(13, 25);
+              assertThat(asked).isEqualTo(10);
+            });
+    assertThat(all).allSatisfy(dues -> assertThat(dues.indexOf(Due.CLOSE)).isEqualTo(50));
+  }
+
+  @Test
   void shouldNeverGiveUpWhoAnswers() {
-    Silence silence = new Silence(ofSeconds(1), ofSeconds(1));
+    Silence silence = new Silence(ofSeconds(1), ofSeconds(1), 0);
 
     for (int i = 0; i < 100; i++) {
       assertThat(silence.tick()).isEqualTo(Due.PING);
@@ -38,14 +58,14 @@ class SilenceTest {
   @Test
   void shouldLeaveATickForTheAnswerHoweverShortTheHeartbeat() {
     for (var heartbeat : List.of(ofMillis(10), ofMillis(999), ofSeconds(1), ofMillis(1_500))) {
-      assertThat(ticks(new Silence(heartbeat, ofSeconds(1)), 3))
+      assertThat(ticks(new Silence(heartbeat, ofSeconds(1), 7), 3))
           .containsExactly(Due.PING, Due.NOTHING, Due.CLOSE);
     }
   }
 
   @Test
   void shouldBeginAgainWithEachSoundHeard() {
-    Silence silence = new Silence(ofSeconds(5), ofSeconds(1));
+    Silence silence = new Silence(ofSeconds(5), ofSeconds(1), 0);
 
     for (int i = 0; i < 10; i++) {
       assertThat(ticks(silence, 4)).isEqualTo(Collections.nCopies(4, Due.NOTHING));
