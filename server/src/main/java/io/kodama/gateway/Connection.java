@@ -229,7 +229,7 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
   private LiveSession live() {
     LiveSession session = live;
     if (session == null) {
-      session = handlers.live().begin(this);
+      session = handlers.live().begin(this, shard::flushedNanos);
       live = session;
     }
     return session;

@@ -48,6 +48,7 @@ final class LoopShard {
   private final List<Connection> connections = new ArrayList<>();
   private final List<Connection> unflushed = new ArrayList<>();
   private boolean flushScheduled;
+  private long flushedNanos = System.nanoTime();
 
   /** When queues may be written again. */
   private long nextFlushNanos = System.nanoTime();
@@ -242,6 +243,11 @@ final class LoopShard {
     }
   }
 
+  /** When write queues were last written, by {@link System#nanoTime}. */
+  long flushedNanos() {
+    return flushedNanos;
+  }
+
   private void flush() {
     flushScheduled = false;
     long began = System.nanoTime();
@@ -251,8 +257,8 @@ final class LoopShard {
     }
     int sockets = unflushed.size();
     unflushed.clear();
-    long ended = System.nanoTime();
-    nextFlushNanos = ended + pauseNanos(ended - began, sockets);
+    flushedNanos = System.nanoTime();
+    nextFlushNanos = flushedNanos + pauseNanos(flushedNanos - began, sockets);
   }
 
   /** How long writes gather after some that took so long, during which they gathered too. */

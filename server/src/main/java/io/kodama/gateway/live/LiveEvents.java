@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,11 +71,17 @@ public final class LiveEvents implements AutoCloseable {
     rooms.close();
   }
 
-  /** For a connection that watches or publishes; on its event loop. */
-  public LiveSession begin(Outlet outlet) {
+  /**
+   * For a connection that watches or publishes; on its event loop.
+   *
+   * @param lastOtherWrite when that loop last wrote anything but events
+   */
+  public LiveSession begin(Outlet outlet, LongSupplier lastOtherWrite) {
     EventLoop loop = outlet.channel().eventLoop();
     return new LiveSession(
-        outlet, this, loops.computeIfAbsent(loop, one -> new LiveLoop(one, delivered)));
+        outlet,
+        this,
+        loops.computeIfAbsent(loop, one -> new LiveLoop(one, lastOtherWrite, delivered)));
   }
 
   /** Something about a room or its members changed. */

@@ -11,12 +11,15 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * One event loop's share of live events. Tells its audiences in rounds: what was heard since the
  * last one is written to everybody, then the sockets are flushed, some at a time, so that messages
  * come in between. Between two rounds lies as much time as the last one took: the busier the loop,
- * the more events share a write to a socket. On that loop, but for {@link #execute}.
+ * the more events share a write to a socket. While messages flow, a round also pauses after each
+ * slice, which leaves them the processor and costs an event 50 ms at most. On that loop, but for
+ * {@link #execute}.
  */
 final class LiveLoop {
 
@@ -33,7 +36,16 @@ final class LiveLoop {
   /** Rooms without a budget are not looked at all the time. */
   private static final long SHORTEST_PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
+  /**
+   * So events leave seven eighths of a loop's time to messages, unless they would wait too long.
+   */
+  private static final int PAUSES_BESIDE_MESSAGES = 7;
+
+  /** Messages flow where the last one was written less than this ago. */
+  private static final long MESSAGES_FLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
   private final EventLoop loop;
+  private final LongSupplier lastOtherWrite;
   private final LongConsumer delivered;
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean called = new AtomicBoolean();
@@ -49,10 +61,12 @@ final class LiveLoop {
   private long nextRoundNanos = System.nanoTime();
 
   /**
+   * @param lastOtherWrite when the loop last wrote anything but events, by {@link System#nanoTime}
    * @param delivered hears of copies that were written
    */
-  LiveLoop(EventLoop loop, LongConsumer delivered) {
+  LiveLoop(EventLoop loop, LongSupplier lastOtherWrite, LongConsumer delivered) {
     this.loop = loop;
+    this.lastOtherWrite = lastOtherWrite;
     this.delivered = delivered;
   }
 
@@ -112,6 +126,7 @@ final class LiveLoop {
   }
 
   private void flush(long began) {
+    int first = flushed;
     long now = began;
     while (flushed < flushing.size()) {
       flushing.get(flushed++).flush();
@@ -119,20 +134,34 @@ final class LiveLoop {
         now = System.nanoTime();
         if (now - began > SLICE_NANOS) {
           roundNanos += now - began;
-          later(() -> flush(System.nanoTime()), NEXT_TURN_NANOS);
+          long pause = givingWay(now - began, flushed - first, now);
+          later(() -> flush(System.nanoTime()), Math.max(NEXT_TURN_NANOS, pause));
           return;
         }
       }
     }
-    flushing.clear();
     now = System.nanoTime();
+    long givenWay = givingWay(now - began, flushed - first, now);
+    flushing.clear();
     roundNanos += now - began;
     boolean hasMore = !withNews.isEmpty() || !unflushed.isEmpty();
-    nextRoundNanos = now + pauseNanos(roundNanos, hasMore);
+    nextRoundNanos = now + Math.max(givenWay, pauseNanos(roundNanos, hasMore));
     inRound = false;
     if (hasMore) {
       beginSoon();
     }
+  }
+
+  private long givingWay(long tookNanos, int sockets, long now) {
+    return now - lastOtherWrite.getAsLong() < MESSAGES_FLOW_NANOS
+        ? besideMessagesNanos(tookNanos, sockets, flushing.size())
+        : 0;
+  }
+
+  /** The pause after a slice of some of the sockets of a round. */
+  private static long besideMessagesNanos(long tookNanos, int sockets, int ofSockets) {
+    return Math.min(
+        PAUSES_BESIDE_MESSAGES * tookNanos, LONGEST_PAUSE_NANOS * sockets / Math.max(1, ofSockets));
   }
 
   /** Where nothing came during a long round, as long a pause would gather nothing either. */

@@ -19,6 +19,11 @@ record Idle(EmbeddedChannel channel, SocketWriter writer) implements Outlet {
     this(channel, new SocketWriter(channel));
   }
 
+  /** When its loop wrote a message: long ago. */
+  static long lastWriteNanos() {
+    return System.nanoTime() - TimeUnit.HOURS.toNanos(1);
+  }
+
   /** What it was told since it was asked last, after all rounds. */
   String written() {
     for (int round = 0; round < 10; round++) {

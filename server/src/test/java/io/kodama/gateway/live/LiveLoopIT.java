@@ -41,7 +41,7 @@ class LiveLoopIT {
     try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Channel reading = connect(port);
       try (Socket sender = port.accept()) {
-        LiveLoop loop = new LiveLoop(reading.eventLoop(), _ -> {});
+        LiveLoop loop = new LiveLoop(reading.eventLoop(), Idle::lastWriteNanos, _ -> {});
         loop.execute(
             () -> {
               for (int i = 0; i < VIEWERS; i++) {

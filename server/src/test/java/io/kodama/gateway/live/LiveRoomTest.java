@@ -23,7 +23,8 @@ class LiveRoomTest {
 
   private final EmbeddedChannel channel = new EmbeddedChannel();
   private final Idle connection = new Idle(channel);
-  private final LiveLoop loop = new LiveLoop(channel.eventLoop(), copies -> {});
+  private final LiveLoop loop =
+      new LiveLoop(channel.eventLoop(), Idle::lastWriteNanos, copies -> {});
   private final LiveRoom room = new LiveRoom(ROOM, LIMITS);
 
   @AfterEach

@@ -71,7 +71,7 @@ class LiveRoomsTest {
 
     final EmbeddedChannel channel = new EmbeddedChannel();
     final Idle connection = new Idle(channel);
-    final LiveLoop loop = new LiveLoop(channel.eventLoop(), copies -> {});
+    final LiveLoop loop = new LiveLoop(channel.eventLoop(), Idle::lastWriteNanos, copies -> {});
 
     Place watch(RoomId room) {
       return rooms.watch(room, new Viewer(connection, loop, 1 << 20), loop);
