@@ -4,6 +4,7 @@ import io.kodama.api.Answer.Bytes;
 import io.kodama.api.Answer.FilePart;
 import io.kodama.files.Source;
 import io.kodama.http.Compression;
+import io.kodama.http.SendBacklog;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -98,6 +99,7 @@ record EncodedAnswer(Answer answer, @Nullable Buffer body, boolean gzipped) {
     if (request.method().equals(HttpMethod.HEAD) || part.length() == 0) {
       response.end();
     } else if (part.file() instanceof Source.Local file) {
+      SendBacklog.limit(request);
       response
           .sendFile(file.path().toString(), part.from(), part.length())
           .onFailure(
