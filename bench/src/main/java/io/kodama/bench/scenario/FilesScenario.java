@@ -55,6 +55,7 @@ public final class FilesScenario implements Scenario {
         warmUp(run, transfers, practice);
         found.figures.add(
             Figure.less("memory_alone", "memory for files alone", memory.megabytes(), "MB"));
+        warmUpTogether(run, transfers, rate, practice);
       }
       Step without = run.step(rate, seconds);
       found.messages(without);
@@ -89,6 +90,18 @@ public final class FilesScenario implements Scenario {
     run.say("files, before anything that counts");
     transfers.run(Kind.UP, AT_ONCE, UP, seconds);
     transfers.run(Kind.DOWN, AT_ONCE, DOWN, Math.max(1, seconds / 4.0));
+  }
+
+  /** Code that was compiled for messages or for files alone is compiled anew when both come. */
+  private static void warmUpTogether(Run run, Transfers transfers, int rate, int seconds) {
+    try (ExecutorService other = Executors.newVirtualThreadPerTaskExecutor()) {
+      other.execute(
+          () -> {
+            transfers.run(Kind.UP, AT_ONCE, UP, seconds / 2.0);
+            transfers.run(Kind.DOWN, AT_ONCE, DOWN, seconds / 2.0);
+          });
+      run.warmUp(rate, seconds);
+    }
   }
 
   private static String name(Kind kind) {
