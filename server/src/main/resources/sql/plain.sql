@@ -213,6 +213,9 @@ WHERE room_id >= :room_id AND last_seq > CASE WHEN room_id = :room_id THEN :seq:
 -- name: seqs_here
 SELECT seq FROM messages WHERE room_id = :room_id AND seq BETWEEN :from_seq AND :to_seq
 
+-- name: beginning_of_room
+SELECT least(oldest_at, created_at) FROM rooms WHERE room_id = :room_id
+
 -- name: left_here
 -- How many messages could move there; about as many when they are many.
 SELECT CASE WHEN reltuples < 100000 THEN (SELECT count(*) FROM plain_rows)

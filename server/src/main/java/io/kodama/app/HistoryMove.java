@@ -4,11 +4,9 @@ import io.kodama.config.Config;
 import io.kodama.runtime.StartFailure;
 import io.kodama.store.MessagePlace;
 import io.kodama.store.PlainMoves;
-import io.kodama.store.PlainMoves.Look;
 import io.kodama.store.PlainMoves.Step;
 import io.kodama.store.PlainMoves.Way;
 import io.kodama.store.StoreUnavailableException;
-import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,20 +16,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HistoryMove {
 
-  private static final Duration BETWEEN_LINES = Duration.ofSeconds(5);
-
   /** Later ones bring what servers had written meanwhile. */
   private static final int MOST_ROUNDS = 5;
 
   private final PlainMoves moves;
   private final Way way;
-  private final Consumer<String> progress;
-  private long told = System.nanoTime();
+  private final Progress progress;
 
   HistoryMove(PlainMoves moves, Way way, Consumer<String> progress) {
     this.moves = moves;
     this.way = way;
-    this.progress = progress;
+    this.progress = new Progress(progress);
   }
 
   /**
@@ -76,17 +71,20 @@ public final class HistoryMove {
         break;
       }
     }
-    long lost = compare();
-    progress.accept("%,d messages moved, %,d are in neither place.".formatted(moved, lost));
+    long lost = new HistoryCheck(moves, progress).countLost();
+    progress.say("%,d messages moved, %,d are in neither place.".formatted(moved, lost));
+    if (lost > 0) {
+      progress.say("What can be done about them is told by: kodama history check");
+    }
     if (last > 0) {
-      progress.accept(
+      progress.say(
           "Some server still puts new ones where these were: set cassandra.takes-new to %s at all of them, and repeat this."
               .formatted(way == Way.OUT));
       return false;
     }
     if (way == Way.BACK && lost == 0) {
       moves.endUse();
-      progress.accept("Servers can do without cassandra.nodes now.");
+      progress.say("Servers can do without cassandra.nodes now.");
     }
     return lost == 0;
   }
@@ -98,41 +96,11 @@ public final class HistoryMove {
       Step step = moves.move(way, at);
       moved += step.messages();
       at = step.next();
-      if (isTimeToTell()) {
-        progress.accept(
+      if (progress.isDue()) {
+        progress.say(
             "%,d messages moved, about %,d left".formatted(before + moved, moves.left(way)));
       }
     }
     return moved;
-  }
-
-  private long compare() {
-    long seen = 0;
-    long lost = 0;
-    @Nullable MessagePlace at = PlainMoves.START;
-    while (at != null) {
-      Look look = moves.look(at);
-      seen += look.step().messages();
-      lost += look.lost().size();
-      look.lost()
-          .forEach(
-              place ->
-                  progress.accept(
-                      "message %d of room %s is in neither place"
-                          .formatted(place.seq(), place.roomId())));
-      at = look.step().next();
-      if (isTimeToTell()) {
-        progress.accept("%,d messages compared".formatted(seen));
-      }
-    }
-    return lost;
-  }
-
-  private boolean isTimeToTell() {
-    boolean isTime = System.nanoTime() - told > BETWEEN_LINES.toNanos();
-    if (isTime) {
-      told = System.nanoTime();
-    }
-    return isTime;
   }
 }

@@ -1,11 +1,14 @@
 package io.kodama.command;
 
+import io.kodama.app.HistoryCheck;
 import io.kodama.app.HistoryMove;
 import io.kodama.app.Installation;
 import io.kodama.config.Config;
 import io.kodama.runtime.StartFailure;
 import java.io.PrintWriter;
 import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,7 +20,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "history",
     description = "Looks after where messages lie.",
-    subcommands = HistoryCommand.Move.class)
+    subcommands = {HistoryCommand.Move.class, HistoryCommand.Check.class})
 final class HistoryCommand implements Runnable {
 
   @Spec private @Nullable CommandSpec spec;
@@ -25,7 +28,7 @@ final class HistoryCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "Say what to do: move.");
+        Objects.requireNonNull(spec).commandLine(), "Say what to do: move or check.");
   }
 
   private enum Place {
@@ -53,16 +56,41 @@ final class HistoryCommand implements Runnable {
 
     @Override
     int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
-      boolean isWhole =
-          HistoryMove.run(
-              installation,
-              config,
-              to == Place.CASSANDRA,
-              line -> {
-                out.println(line);
-                out.flush();
-              });
+      boolean isWhole = HistoryMove.run(installation, config, to == Place.CASSANDRA, lines(out));
       return isWhole ? 0 : 1;
     }
+  }
+
+  @Command(
+      name = "check",
+      description = {
+        "Looks whether every message is in PostgreSQL or in cassandra.nodes, and names those that"
+            + " are in neither.",
+        "For after a restore, or the loss of disks. People go on."
+      },
+      sortOptions = false)
+  static final class Check extends OnInstallation {
+
+    @Option(
+        names = "--give-up",
+        order = 1,
+        paramLabel = "COUNT",
+        description =
+            "Has them count as deleted, for good, if they are exactly so many. Their rooms can"
+                + " then be read again.")
+    private @Nullable Long giveUp;
+
+    @Override
+    int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
+      OptionalLong count = giveUp == null ? OptionalLong.empty() : OptionalLong.of(giveUp);
+      return HistoryCheck.run(installation, config, count, lines(out)) ? 0 : 1;
+    }
+  }
+
+  private static Consumer<String> lines(PrintWriter out) {
+    return line -> {
+      out.println(line);
+      out.flush();
+    };
   }
 }

@@ -1,7 +1,9 @@
 package io.kodama.store;
 
 import io.kodama.message.RoomId;
+import java.time.Instant;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +40,7 @@ public interface PlainMoves {
   Step move(Way way, MessagePlace after);
 
   /**
-   * @param messages how many were moved, or looked at
+   * @param messages how many were moved, looked at, or given up
    * @param next where to go on; null after the last message
    */
   record Step(int messages, @Nullable MessagePlace next) {}
@@ -57,6 +59,14 @@ public interface PlainMoves {
    * @param lost those that are in neither place
    */
   record Look(Step step, List<MessagePlace> lost) {}
+
+  /**
+   * Has those of the next messages that are in neither place count as deleted, for good.
+   *
+   * @param after where the step before ended, from {@link #START} on
+   * @param ids for what takes their places
+   */
+  Step giveUp(MessagePlace after, LongSupplier ids, Instant now);
 
   /**
    * Lets servers do without the store. Only once moving back from {@link #START} to the end has

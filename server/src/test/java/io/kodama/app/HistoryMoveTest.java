@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kodama.message.RoomId;
 import io.kodama.store.MessagePlace;
 import io.kodama.store.PlainMoves;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +51,11 @@ class HistoryMoveTest {
     public Look look(MessagePlace after) {
       @Nullable MessagePlace next = after.equals(START) ? MIDDLE : null;
       return new Look(new Step(10, next), after.equals(START) ? List.of() : lost);
+    }
+
+    @Override
+    public Step giveUp(MessagePlace after, LongSupplier ids, Instant now) {
+      throw new AssertionError("a move gives up nothing");
     }
 
     @Override

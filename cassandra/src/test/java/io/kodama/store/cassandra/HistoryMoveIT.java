@@ -1,7 +1,9 @@
 package io.kodama.store.cassandra;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.datastax.oss.driver.api.core.CqlSession;
 import io.kodama.app.Stores;
 import io.kodama.command.Main;
 import io.kodama.config.CassandraConfig;
@@ -15,6 +17,7 @@ import io.kodama.store.PageRange;
 import io.kodama.store.PlainMessageStore;
 import io.kodama.store.RoomHead;
 import io.kodama.store.RoomStore.NewRoom;
+import io.kodama.store.StoreUnavailableException;
 import io.kodama.store.UserStore.NewUser;
 import io.kodama.store.postgres.TestPostgres;
 import java.io.PrintWriter;
@@ -23,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
@@ -36,15 +40,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** {@code kodama history move}, while somebody writes. */
+/** {@code kodama history}: a move while somebody writes, and a check after a loss. */
 @Timeout(300)
 class HistoryMoveIT {
 
   private static final Instant NOW = Instant.parse("2026-05-01T12:00:00Z");
   private static final UserId ANN = new UserId(1);
-  private static final RoomId ROOM = new RoomId(2);
+  private static final AtomicLong ROOMS = new AtomicLong(2);
 
   private final CassandraConfig cassandra = TestCassandra.shared("moves");
+  private final RoomId room = new RoomId(ROOMS.getAndIncrement());
   private final DbConfig database = TestPostgres.emptyDatabase();
   private final AtomicLong ids = new AtomicLong(1_000);
 
@@ -53,8 +58,7 @@ class HistoryMoveIT {
   @Test
   void shouldMoveThereAndBackWhileSomebodyWrites() throws Exception {
     try (Stores stores = Stores.open(database, Duration.ZERO, ids::incrementAndGet)) {
-      stores.users().createAll(List.of(new NewUser(ANN, "ann", "Ann", null, NOW)));
-      stores.rooms().create(new NewRoom(ROOM, RoomType.GROUP, "Notes", ANN, List.of(ANN), NOW));
+      makeRoom(stores);
       write(stores, 2_500);
       List<Message> old = history(stores);
       PlainMessageStore there = TestCassandra.reach(cassandra);
@@ -62,7 +66,7 @@ class HistoryMoveIT {
       stores.database().keepPlainMessagesIn(there, true);
       assertThat(moveWhileWriting(stores, "cassandra"))
           .contains("messages moved, 0 are in neither place");
-      assertThat(there.run(ROOM, 1, 2_500)).isEqualTo(old);
+      assertThat(there.run(room, 1, 2_500)).isEqualTo(old);
       assertThat(history(stores)).startsWith(old.toArray(Message[]::new));
 
       stores.database().keepPlainMessagesIn(there, false);
@@ -76,17 +80,50 @@ class HistoryMoveIT {
     }
   }
 
-  private static void write(Stores stores, int count) {
+  @Test
+  void shouldNameWhatIsLostAndGiveItUpOnlyWhenToldHowMuch() throws Exception {
+    try (Stores stores = Stores.open(database, Duration.ZERO, ids::incrementAndGet);
+        CqlSession session = CassandraPlainMessageStoreIT.session()) {
+      makeRoom(stores);
+      stores.database().keepPlainMessagesIn(TestCassandra.reach(cassandra), true);
+      write(stores, 10);
+      assertThat(command(0, true, "check")).contains("Every message is there");
+
+      // As an only node has it that returns with an old disk.
+      session.execute(
+          "DELETE FROM moves.messages WHERE room = ? AND part = 0 AND seq IN (2, 8, 9, 10)",
+          room.value());
+
+      assertThat(command(1, true, "check"))
+          .contains("message 2 of room " + room, "messages 8 to 10 of room", "--give-up 4.");
+      assertThat(command(1, true, "check", "--give-up=3")).contains("Nothing was changed");
+      assertThatThrownBy(() -> history(stores)).isInstanceOf(StoreUnavailableException.class);
+      assertThat(command(0, true, "check", "--give-up=4")).contains("given up: 4.");
+      write(stores, 1);
+      assertThat(history(stores))
+          .hasSize(11)
+          .filteredOn(Message::isDeleted)
+          .extracting(Message::seq)
+          .containsExactly(2L, 8L, 9L, 10L);
+    }
+  }
+
+  private void makeRoom(Stores stores) {
+    stores.users().createAll(List.of(new NewUser(ANN, "ann", "Ann", null, NOW)));
+    stores.rooms().create(new NewRoom(room, RoomType.GROUP, "Notes", ANN, List.of(ANN), NOW));
+  }
+
+  private void write(Stores stores, int count) {
     stores
         .messages()
         .append(
             IntStream.range(0, count)
-                .mapToObj(i -> new Draft(ROOM, ANN, UUID.randomUUID(), "text", "m" + i, NOW, null))
+                .mapToObj(i -> new Draft(room, ANN, UUID.randomUUID(), "text", "m" + i, NOW, null))
                 .toList());
   }
 
-  private static List<Message> history(Stores stores) {
-    return stores.messages().page(ROOM, new PageRange.After(0), 100_000, RoomHead.START).messages();
+  private List<Message> history(Stores stores) {
+    return stores.messages().page(room, new PageRange.After(0), 100_000, RoomHead.START).messages();
   }
 
   private String moveWhileWriting(Stores stores, String to) throws Exception {
@@ -109,6 +146,11 @@ class HistoryMoveIT {
   }
 
   private String move(String to) throws Exception {
+    return command(0, to.equals("cassandra"), "move", "--to=" + to);
+  }
+
+  /** What the command says, which has to end with this status. */
+  private String command(int status, boolean takesNew, String... words) throws Exception {
     Path config =
         Files.writeString(
             folder.resolve("kodama.yaml"),
@@ -127,13 +169,14 @@ class HistoryMoveIT {
                     folder.resolve("keys.json"),
                     cassandra.nodes().getFirst(),
                     cassandra.keyspace(),
-                    to.equals("cassandra")));
+                    takesNew));
     StringWriter said = new StringWriter();
     CommandLine line = Main.commandLine();
     line.setOut(new PrintWriter(said)).setErr(new PrintWriter(said));
-    assertThat(line.execute("history", "move", "--to=" + to, "--config=" + config))
-        .as(said.toString())
-        .isZero();
+    List<String> all = new ArrayList<>(List.of("history"));
+    all.addAll(List.of(words));
+    all.add("--config=" + config);
+    assertThat(line.execute(all.toArray(String[]::new))).as(said.toString()).isEqualTo(status);
     return said.toString();
   }
 }

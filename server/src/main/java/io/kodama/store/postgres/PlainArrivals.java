@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -80,15 +81,22 @@ final class PlainArrivals {
             .toList();
     List<Message> messages = there.isEmpty() ? List.of() : store.at(there);
     if (!messages.isEmpty()) {
-      try (Query statement = BRING.on(connection)) {
-        PlainColumns.set(statement, messages);
-        statement.setLongs(
-            "numbers",
-            messages,
-            message -> Objects.requireNonNull(ends.get(message.roomId())).number());
-        statement.update();
-      }
+      store(connection, messages, room -> Objects.requireNonNull(ends.get(room)).number());
     }
     return messages;
+  }
+
+  /**
+   * Gives messages the rows by which they stay.
+   *
+   * @param numbers of the writes that will erase their places in the store
+   */
+  static void store(Connection connection, List<Message> messages, ToLongFunction<RoomId> numbers)
+      throws SQLException {
+    try (Query statement = BRING.on(connection)) {
+      PlainColumns.set(statement, messages);
+      statement.setLongs("numbers", messages, message -> numbers.applyAsLong(message.roomId()));
+      statement.update();
+    }
   }
 }

@@ -117,7 +117,7 @@ final class PlainPlaces {
           return Optional.of(gap.middle());
         }
         if (middle != null) {
-          narrower.add(gap.narrowed(middle.messageId().value(), wanted));
+          narrower.add(gap.narrowed(PlainLosses.order(middle), wanted));
         } else if (!gap.isOpen()) {
           narrower.add(gap);
         } // else the room is gone
@@ -142,7 +142,7 @@ final class PlainPlaces {
           read(Asked.first(gap.room(), upTo - MESSAGES_AT_ONCE, upTo, MESSAGES_AT_ONCE));
       Optional<MessagePlace> found = among(messages, wanted);
       if (found.isPresent()
-          || messages.stream().anyMatch(m -> wanted - m.messageId().value() > DISORDER)) {
+          || messages.stream().anyMatch(m -> wanted - PlainLosses.order(m) > DISORDER)) {
         return found;
       }
     }
@@ -156,7 +156,7 @@ final class PlainPlaces {
       messages = read(Asked.first(gap.room(), after, Long.MAX_VALUE, MESSAGES_AT_ONCE));
       Optional<MessagePlace> found = among(messages, wanted);
       if (found.isPresent()
-          || messages.stream().anyMatch(m -> m.messageId().value() - wanted > DISORDER)) {
+          || messages.stream().anyMatch(m -> PlainLosses.order(m) - wanted > DISORDER)) {
         return found;
       }
       after += MESSAGES_AT_ONCE;

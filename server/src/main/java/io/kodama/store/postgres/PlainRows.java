@@ -152,8 +152,15 @@ final class PlainRows {
     return missing;
   }
 
+  /** The same where the room is locked, so that nothing moves. */
+  List<MessagePlace> lost(Connection connection, Asked asked) throws SQLException {
+    return fill(here(connection, List.of(asked))).getFirst().missing();
+  }
+
   private static StoreUnavailableException lost(MessagePlace place) {
-    String message = "message %d of room %s is in no store".formatted(place.seq(), place.roomId());
+    String message =
+        "message %d of room %s is in no store; see `kodama history check`"
+            .formatted(place.seq(), place.roomId());
     return new StoreUnavailableException(message, new IllegalStateException(message));
   }
 

@@ -10,12 +10,14 @@ import io.kodama.store.postgres.PostgresDatabase.Work;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 
 /** Moves between PostgreSQL and the store that it was given for plain messages. */
 public final class PostgresPlainMoves implements PlainMoves {
@@ -102,6 +104,10 @@ public final class PostgresPlainMoves implements PlainMoves {
 
     MessagePlace end() {
       return new MessagePlace(room, to);
+    }
+
+    Part.Asked part() {
+      return Part.Asked.first(room, from - 1, to, (int) (to - from + 1));
     }
 
     void set(Query statement) throws SQLException {
@@ -288,10 +294,23 @@ public final class PostgresPlainMoves implements PlainMoves {
       return new Look(new Step(0, null), List.of());
     }
     Window window = next.get();
-    int size = (int) (window.to() - window.from() + 1);
     return new Look(
-        new Step(size, window.end()),
-        plain().rows().lost(Part.Asked.first(window.room(), window.from() - 1, window.to(), size)));
+        new Step(window.part().size(), window.end()), plain().rows().lost(window.part()));
+  }
+
+  @Override
+  public Step giveUp(MessagePlace after, LongSupplier ids, Instant now) {
+    Optional<Window> next = nextPlace(after);
+    if (next.isEmpty()) {
+      return new Step(0, null);
+    }
+    Window window = next.get();
+    int givenUp =
+        inRoom(
+            window,
+            connection ->
+                new PlainLosses(connection, plain().hurried(), ids).giveUp(window.part(), now));
+    return new Step(givenUp, window.end());
   }
 
   /** Nobody would take away there what is on the list afterwards. */

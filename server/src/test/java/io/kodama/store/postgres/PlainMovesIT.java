@@ -28,6 +28,7 @@ import io.kodama.store.StoreUnavailableException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -40,6 +41,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -172,6 +175,53 @@ class PlainMovesIT {
     plain.erase(Long.MAX_VALUE, List.of(new MessagePlace(room, 3)));
 
     assertThat(lost()).containsExactly(new MessagePlace(room, 3));
+  }
+
+  @Test
+  void shouldMakeARoomWholeAgainByGivingUpWhatIsLost() {
+    store.database.keepPlainMessagesIn(plain, true);
+    store.messages.append(
+        IntStream.range(0, 1_200).mapToObj(i -> draft(room, ann, "m" + i)).toList());
+    List<Message> before = history(room);
+    LongPredicate isLost = seq -> seq == 1 || (seq >= 400 && seq <= 1_050) || seq == 1_200;
+    plain.erase(
+        Long.MAX_VALUE,
+        before.stream().filter(m -> isLost.test(m.seq())).map(MessagePlace::of).toList());
+    assertThatThrownBy(() -> history(room)).hasMessageContaining("kodama history check");
+
+    assertThat(giveUpAll()).isEqualTo(653);
+
+    assertThat(giveUpAll()).isZero();
+    assertThat(history(room))
+        .isSortedAccordingTo(Comparator.comparing(Message::timestamp))
+        .zipSatisfy(
+            before,
+            (now, then) -> {
+              if (isLost.test(then.seq())) {
+                assertThat(now.isDeleted()).isTrue();
+                assertThat(now.revision().rev()).as("so that clients hear of it").isPositive();
+              } else {
+                assertThat(now).isEqualTo(then);
+              }
+            });
+    assertThat(store.send(room, ann, "next").seq()).isEqualTo(1_201);
+    PlainPlaces places = new PlainPlaces(store.database, new PlainRows(store.database, plain));
+    for (Message kept : List.of(before.get(1), before.get(398), before.get(1_100))) {
+      assertThat(places.find(ann, kept.messageId())).contains(MessagePlace.of(kept));
+    }
+  }
+
+  /** With ids of a much later day. */
+  private int giveUpAll() {
+    AtomicLong ids = new AtomicLong(Long.MAX_VALUE / 2);
+    int givenUp = 0;
+    MessagePlace place = PlainMoves.START;
+    while (place != null) {
+      Step step = moves.giveUp(place, ids::incrementAndGet, NOW);
+      givenUp += step.messages();
+      place = step.next();
+    }
+    return givenUp;
   }
 
   /** No server writes such, but whoever fills the database by hand does. */
