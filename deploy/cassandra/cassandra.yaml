@@ -1,7 +1,7 @@
 # What a Cassandra of the cluster on one machine is told besides its addresses.
 cluster_name: kodama
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
-endpoint_snitch: SimpleSnitch
+endpoint_snitch: GossipingPropertyFileSnitch
 num_tokens: 1
 # Nodes know their places, and nothing has to move to them first.
 auto_bootstrap: false
@@ -10,6 +10,9 @@ auto_bootstrap: false
 # that writes waits for the disk, hence many of them.
 commitlog_sync: batch
 concurrent_writes: 64
+
+# Each new message is looked for among its room's client ids, and the node reads through so much of them for it.
+column_index_size: 1KiB
 
 # For a machine that has other things to do.
 commitlog_segment_size: 32MiB

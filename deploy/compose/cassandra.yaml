@@ -9,3 +9,5 @@ seed_provider:
 # What is acknowledged lies on the disk. The thread that writes waits for it, hence many of them.
 commitlog_sync: batch
 concurrent_writes: 64
+# Each new message is looked for among its room's client ids, and the node reads through so much of them for it.
+column_index_size: 1KiB

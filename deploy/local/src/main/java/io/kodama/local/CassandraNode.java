@@ -64,6 +64,7 @@ public final class CassandraNode extends Part {
   private final List<Ports> cluster;
   private final int index;
   private String more = "";
+  private String datacenter = "datacenter1";
 
   /**
    * @param cluster the ports of all nodes, each of which has as much as the others
@@ -101,6 +102,11 @@ public final class CassandraNode extends Part {
     more = yaml;
   }
 
+  /** Before its first start; all are in the same one otherwise. */
+  public void placeIn(String name) {
+    datacenter = name;
+  }
+
   public int port() {
     return cluster.get(index).cql();
   }
@@ -110,6 +116,8 @@ public final class CassandraNode extends Part {
     Path libraries = libraries();
     Path yaml = Programs.resource("cassandra/cassandra.yaml", folder());
     Files.writeString(yaml, Files.readString(yaml) + addresses() + more);
+    Path place = folder().resolve("cassandra-rackdc.properties");
+    Files.writeString(place, "dc=%s\nrack=rack1\n".formatted(datacenter));
     Path logging = Programs.resource("cassandra/logback.xml", folder());
     String heap = cluster.size() == 1 ? "768m" : "512m";
     List<String> command = new ArrayList<>(List.of(OlderJava.find(17).toString()));
@@ -128,6 +136,7 @@ public final class CassandraNode extends Part {
             "-Dio.netty.tryReflectionSetAccessible=true",
             "-Djava.net.preferIPv4Stack=true",
             "-Dcassandra.config=" + yaml.toUri(),
+            "-Dcassandra-rackdc.properties=" + place.toUri(),
             "-Djava.io.tmpdir=" + folder(), // a node that is killed leaves libraries there
             "-Dcassandra.storagedir=" + folder(),
             "-Dlogback.configurationFile=" + logging,

@@ -1,0 +1,144 @@
+package io.kodama.store.cassandra;
+
+import static io.kodama.store.cassandra.CassandraPlainMessageStoreIT.message;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.kodama.config.CassandraConfig;
+import io.kodama.local.CassandraNode;
+import io.kodama.message.Message;
+import io.kodama.message.MessageKey;
+import io.kodama.message.RoomId;
+import io.kodama.runtime.FileTree;
+import io.kodama.store.MessagePlace;
+import io.kodama.store.PlainMessageService;
+import io.kodama.store.StoreUnavailableException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What ADR 11 promises of a data centre that is lost, and of a disk that goes back in time. */
+@EnabledIfSystemProperty(named = "long", matches = ".*")
+@Timeout(600)
+class DisastersIT {
+
+  private static final RoomId ROOM = new RoomId(1);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  private final Message first = message(ROOM, 1);
+  private final Message second = message(ROOM, 2);
+  private List<CassandraNode> nodes = List.of();
+
+  @TempDir private Path folder;
+
+  @AfterEach
+  void stop() {
+    nodes.forEach(CassandraNode::kill);
+  }
+
+  private void start() {
+    nodes.forEach(CassandraNode::launch);
+    nodes.forEach(CassandraNode::awaitReady);
+  }
+
+  @Test
+  void shouldGoOnWithoutTheSecondDataCentreAndBeThereWhenTheFirstIsLost() {
+    nodes = CassandraNode.temporary(folder, 2);
+    CassandraNode home = nodes.get(0);
+    CassandraNode away = nodes.get(1);
+    home.placeIn("home");
+    away.placeIn("away");
+    start();
+
+    try (PlainMessageService.Reached store = TestCassandra.reach(in("home", home));
+        PlainMessageService.Reached standby = TestCassandra.reach(in("away", away))) {
+      store.put(1, List.of(first));
+      awaitRoom(standby, first);
+
+      away.kill();
+      store.put(2, List.of(second));
+      away.start();
+      awaitRoom(standby, first, second);
+
+      home.kill();
+      Message third = message(ROOM, 3);
+      standby.put(3, List.of(third));
+      assertThat(standby.run(ROOM, 1, 9)).containsExactly(first, second, third);
+    }
+  }
+
+  private static CassandraConfig in(String datacenter, CassandraNode node) {
+    return new CassandraConfig(
+        List.of("127.0.0.1:" + node.port()),
+        Optional.of(datacenter),
+        "kodama",
+        "kodama",
+        "",
+        false,
+        "",
+        Map.of("home", 1, "away", 1),
+        true,
+        Duration.ofSeconds(20));
+  }
+
+  private static void awaitRoom(PlainMessageService.Reached store, Message... messages) {
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
+        .until(() -> store.run(ROOM, 1, 9), List.of(messages)::equals);
+  }
+
+  @Test
+  void shouldNeitherLoseNorBringBackATextWithAnOldDisk(@TempDir Path old) throws IOException {
+    nodes = CassandraNode.temporary(folder, 3);
+    start();
+    CassandraNode node = nodes.getFirst();
+    Path disk = folder.resolve(node.name());
+    try (PlainMessageService.Reached store =
+        TestCassandra.reach(TestCassandra.config(nodes, "kodama", PATIENCE))) {
+      store.put(1, List.of(first));
+      node.kill();
+      copy(disk, old);
+      // Without it, so that both others have this for certain; it hears of it when it is back.
+      store.erase(2, List.of(MessagePlace.of(first)));
+      store.put(3, List.of(second));
+      node.start();
+      nodes.get(1).pause();
+      assertThat(store.run(ROOM, 1, 9)).containsExactly(second);
+      nodes.get(1).resume();
+
+      node.kill();
+      FileTree.delete(disk);
+      copy(old, disk);
+      node.start();
+      nodes.get(1).kill();
+
+      assertThat(store.run(ROOM, 1, 9)).containsExactly(second);
+      assertThat(store.find(List.of(MessageKey.of(second)), Map.of(ROOM, 2L)))
+          .containsExactly(second);
+    }
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> all = Files.walk(from)) {
+      for (Path each : all.toList()) {
+        Path there = to.resolve(from.relativize(each));
+        if (Files.isDirectory(each)) {
+          Files.createDirectories(there);
+        } else {
+          Files.copy(each, there);
+        }
+      }
+    }
+  }
+}
