@@ -97,8 +97,9 @@ info:
 
     ## Silence
 
-    The server sends a WebSocket ping to a connection that was silent for `heartbeat_ms`, and closes with 4408 one that
-    was silent for twice as long; any frame, a pong too, ends the silence. A client whose platform hides WebSocket pings
+    The server sends a WebSocket ping to a connection that was silent for `heartbeat_ms` (the first time up to half of that
+    sooner), and closes with 4408 one that was silent for twice as long;
+    any frame, a pong too, ends the silence. A client whose platform hides WebSocket pings
     sends `ping` and waits for `pong`.
 
     ## The end
