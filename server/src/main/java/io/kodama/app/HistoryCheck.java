@@ -5,9 +5,9 @@ import io.kodama.runtime.StartFailure;
 import io.kodama.store.MessagePlace;
 import io.kodama.store.PlainMoves;
 import io.kodama.store.PlainMoves.Look;
-import io.kodama.store.PlainMoves.Step;
 import io.kodama.store.StoreUnavailableException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -51,7 +51,8 @@ public final class HistoryCheck {
   }
 
   boolean run(OptionalLong toGiveUp, LongSupplier ids) {
-    long lost = countLost();
+    Losses losses = look();
+    long lost = losses.count();
     if (lost == 0) {
       progress.say("Every message is there.");
       return true;
@@ -62,11 +63,8 @@ public final class HistoryCheck {
       return false;
     }
     long givenUp = 0;
-    @Nullable MessagePlace at = PlainMoves.START;
-    while (at != null) {
-      Step step = moves.giveUp(at, ids, Instant.now());
-      givenUp += step.messages();
-      at = step.next();
+    for (MessagePlace first : losses.firsts()) {
+      givenUp += moves.giveUp(first, ids, Instant.now());
       if (progress.isDue()) {
         progress.say("%,d of %,d given up".formatted(givenUp, lost));
       }
@@ -75,8 +73,14 @@ public final class HistoryCheck {
     return true;
   }
 
-  /** Names them too. */
-  long countLost() {
+  /**
+   * @param firsts the first lost place of each look that found some
+   */
+  record Losses(long count, List<MessagePlace> firsts) {}
+
+  /** Names what is lost too. */
+  Losses look() {
+    List<MessagePlace> firsts = new ArrayList<>();
     long seen = 0;
     long lost = 0;
     @Nullable MessagePlace at = PlainMoves.START;
@@ -84,13 +88,14 @@ public final class HistoryCheck {
       Look look = moves.look(at);
       seen += look.step().messages();
       lost += look.lost().size();
+      look.lost().stream().findFirst().ifPresent(firsts::add);
       name(look.lost());
       at = look.step().next();
       if (progress.isDue()) {
         progress.say("%,d messages compared".formatted(seen));
       }
     }
-    return lost;
+    return new Losses(lost, firsts);
   }
 
   /**

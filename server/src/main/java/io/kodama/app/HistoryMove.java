@@ -71,7 +71,7 @@ public final class HistoryMove {
         break;
       }
     }
-    long lost = new HistoryCheck(moves, progress).countLost();
+    long lost = new HistoryCheck(moves, progress).look().count();
     progress.say("%,d messages moved, %,d are in neither place.".formatted(moved, lost));
     if (lost > 0) {
       progress.say("What can be done about them is told by: kodama history check");

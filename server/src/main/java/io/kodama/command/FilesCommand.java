@@ -59,16 +59,7 @@ final class FilesCommand implements Runnable {
 
     @Override
     int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
-      boolean isWhole =
-          FileMove.run(
-              installation,
-              config,
-              to == Place.S3,
-              removes,
-              line -> {
-                out.println(line);
-                out.flush();
-              });
+      boolean isWhole = FileMove.run(installation, config, to == Place.S3, removes, lines(out));
       return isWhole ? 0 : 1;
     }
   }

@@ -8,7 +8,6 @@ import io.kodama.runtime.StartFailure;
 import java.io.PrintWriter;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -85,12 +84,5 @@ final class HistoryCommand implements Runnable {
       OptionalLong count = giveUp == null ? OptionalLong.empty() : OptionalLong.of(giveUp);
       return HistoryCheck.run(installation, config, count, lines(out)) ? 0 : 1;
     }
-  }
-
-  private static Consumer<String> lines(PrintWriter out) {
-    return line -> {
-      out.println(line);
-      out.flush();
-    };
   }
 }

@@ -32,15 +32,7 @@ final class MoveCommand extends OnInstallation {
   @Override
   int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
     Config cluster = new ConfigSources().file(to).load();
-    new ClusterMove(
-            installation,
-            config,
-            cluster,
-            line -> {
-              out.println(line);
-              out.flush();
-            })
-        .run();
+    new ClusterMove(installation, config, cluster, lines(out)).run();
     out.println(
         installation.isServed()
             ? "The server still runs, and what is written there from now on is missing in the cluster: stop it, and run this again."

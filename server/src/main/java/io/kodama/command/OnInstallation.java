@@ -7,6 +7,7 @@ import io.kodama.runtime.StartFailure;
 import java.io.PrintWriter;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -31,6 +32,14 @@ abstract class OnInstallation implements Callable<Integer> {
     } finally {
       line.getOut().flush();
     }
+  }
+
+  /** Shows each line at once, for work that takes long. */
+  static Consumer<String> lines(PrintWriter out) {
+    return line -> {
+      out.println(line);
+      out.flush();
+    };
   }
 
   /** Tells, beside what scripts read. */

@@ -40,7 +40,7 @@ public interface PlainMoves {
   Step move(Way way, MessagePlace after);
 
   /**
-   * @param messages how many were moved, looked at, or given up
+   * @param messages how many were moved, or looked at
    * @param next where to go on; null after the last message
    */
   record Step(int messages, @Nullable MessagePlace next) {}
@@ -61,12 +61,14 @@ public interface PlainMoves {
   record Look(Step step, List<MessagePlace> lost) {}
 
   /**
-   * Has those of the next messages that are in neither place count as deleted, for good.
+   * Has what a look found lost count as deleted, for good, unless it is there by now. For one look
+   * after the other: the room is whole before this place.
    *
-   * @param after where the step before ended, from {@link #START} on
+   * @param first of those that the look found
    * @param ids for what takes their places
+   * @return how many were given up
    */
-  Step giveUp(MessagePlace after, LongSupplier ids, Instant now);
+  int giveUp(MessagePlace first, LongSupplier ids, Instant now);
 
   /**
    * Lets servers do without the store. Only once moving back from {@link #START} to the end has

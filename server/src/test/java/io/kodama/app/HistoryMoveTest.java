@@ -54,7 +54,7 @@ class HistoryMoveTest {
     }
 
     @Override
-    public Step giveUp(MessagePlace after, LongSupplier ids, Instant now) {
+    public int giveUp(MessagePlace first, LongSupplier ids, Instant now) {
       throw new AssertionError("a move gives up nothing");
     }
 

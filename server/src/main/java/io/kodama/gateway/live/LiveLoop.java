@@ -18,8 +18,8 @@ import java.util.function.LongSupplier;
  * last one is written to everybody, then the sockets are flushed, some at a time, so that messages
  * come in between. Between two rounds lies as much time as the last one took: the busier the loop,
  * the more events share a write to a socket. While messages flow, a round also pauses after each
- * slice, which leaves them the processor and costs an event 50 ms at most. On that loop, but for
- * {@link #execute}.
+ * slice, which leaves them the processor and makes the round 50 ms longer at most. On that loop,
+ * but for {@link #execute}.
  */
 final class LiveLoop {
 
@@ -152,16 +152,13 @@ final class LiveLoop {
     }
   }
 
+  /** The pause after a slice of so many sockets: at most their share of the longest one. */
   private long givingWay(long tookNanos, int sockets, long now) {
-    return now - lastOtherWrite.getAsLong() < MESSAGES_FLOW_NANOS
-        ? besideMessagesNanos(tookNanos, sockets, flushing.size())
-        : 0;
-  }
-
-  /** The pause after a slice of some of the sockets of a round. */
-  private static long besideMessagesNanos(long tookNanos, int sockets, int ofSockets) {
-    return Math.min(
-        PAUSES_BESIDE_MESSAGES * tookNanos, LONGEST_PAUSE_NANOS * sockets / Math.max(1, ofSockets));
+    if (now - lastOtherWrite.getAsLong() >= MESSAGES_FLOW_NANOS) {
+      return 0;
+    }
+    long share = LONGEST_PAUSE_NANOS * sockets / Math.max(1, flushing.size());
+    return Math.min(PAUSES_BESIDE_MESSAGES * tookNanos, share);
   }
 
   /** Where nothing came during a long round, as long a pause would gather nothing either. */

@@ -299,18 +299,12 @@ public final class PostgresPlainMoves implements PlainMoves {
   }
 
   @Override
-  public Step giveUp(MessagePlace after, LongSupplier ids, Instant now) {
-    Optional<Window> next = nextPlace(after);
-    if (next.isEmpty()) {
-      return new Step(0, null);
-    }
-    Window window = next.get();
-    int givenUp =
-        inRoom(
-            window,
-            connection ->
-                new PlainLosses(connection, plain().hurried(), ids).giveUp(window.part(), now));
-    return new Step(givenUp, window.end());
+  public int giveUp(MessagePlace first, LongSupplier ids, Instant now) {
+    Window window = Window.at(first.roomId(), first.seq());
+    return inRoom(
+        window,
+        connection ->
+            new PlainLosses(connection, plain().hurried(), ids).giveUp(window.part(), now));
   }
 
   /** Nobody would take away there what is on the list afterwards. */

@@ -192,6 +192,7 @@ class PlainMovesIT {
     assertThat(giveUpAll()).isEqualTo(653);
 
     assertThat(giveUpAll()).isZero();
+    assertThat(moves.giveUp(new MessagePlace(room, 1), () -> 1, NOW)).as("repeated").isZero();
     assertThat(history(room))
         .isSortedAccordingTo(Comparator.comparing(Message::timestamp))
         .zipSatisfy(
@@ -215,11 +216,8 @@ class PlainMovesIT {
   private int giveUpAll() {
     AtomicLong ids = new AtomicLong(Long.MAX_VALUE / 2);
     int givenUp = 0;
-    MessagePlace place = PlainMoves.START;
-    while (place != null) {
-      Step step = moves.giveUp(place, ids::incrementAndGet, NOW);
-      givenUp += step.messages();
-      place = step.next();
+    for (List<MessagePlace> lost = lost(); !lost.isEmpty(); lost = lost()) {
+      givenUp += moves.giveUp(lost.getFirst(), ids::incrementAndGet, NOW);
     }
     return givenUp;
   }
