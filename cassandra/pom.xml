@@ -93,7 +93,7 @@
             <testInclude>io/kodama/store/*StoreContractTest.java</testInclude>
             <testInclude>io/kodama/store/AnswersContractTest.java</testInclude>
             <testInclude>io/kodama/store/postgres/StoreFixture.java</testInclude>
-            <testInclude>io/kodama/store/MemoryPlainMessageStore.java</testInclude>
+            <testInclude>io/kodama/store/MemoryRemoteMessageStore.java</testInclude>
             <testInclude>io/kodama/store/postgres/TestPostgres.java</testInclude>
           </testIncludes>
         </configuration>

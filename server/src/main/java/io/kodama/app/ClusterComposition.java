@@ -78,7 +78,7 @@ final class ClusterComposition implements Ports {
     ids = makesIds(config) ? leasedIds() : ClusterComposition::noIds;
     stores = Stores.open(config.db().orElseThrow(), PATIENCE, ids);
     lifecycle.onStop("the database pool", stores::close);
-    PlainPlace.open(config, stores, PATIENCE, metrics)
+    RemotePlace.open(config, stores, PATIENCE, metrics)
         .ifPresent(cassandra -> readiness.add("cassandra", cassandra::isReady));
     config.standby().ifPresent(standby -> stores.database().readFrom(standby, metrics));
     readiness.add("database", stores.database()::isReady);

@@ -3,8 +3,8 @@ package io.kodama.app;
 import io.kodama.config.Config;
 import io.kodama.runtime.StartFailure;
 import io.kodama.store.MessagePlace;
-import io.kodama.store.PlainMoves;
-import io.kodama.store.PlainMoves.Look;
+import io.kodama.store.RemoteMoves;
+import io.kodama.store.RemoteMoves.Look;
 import io.kodama.store.StoreUnavailableException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HistoryCheck {
 
-  private final PlainMoves moves;
+  private final RemoteMoves moves;
   private final Progress progress;
 
-  HistoryCheck(PlainMoves moves, Progress progress) {
+  HistoryCheck(RemoteMoves moves, Progress progress) {
     this.moves = moves;
     this.progress = progress;
   }
@@ -42,7 +42,7 @@ public final class HistoryCheck {
               + " PostgreSQL");
     }
     try {
-      return new HistoryCheck(installation.stores().plainMoves(), new Progress(lines))
+      return new HistoryCheck(installation.stores().remoteMoves(), new Progress(lines))
           .run(toGiveUp, installation.ids());
     } catch (StoreUnavailableException e) {
       throw new StartFailure(
@@ -83,7 +83,7 @@ public final class HistoryCheck {
     List<MessagePlace> firsts = new ArrayList<>();
     long seen = 0;
     long lost = 0;
-    @Nullable MessagePlace at = PlainMoves.START;
+    @Nullable MessagePlace at = RemoteMoves.START;
     while (at != null) {
       Look look = moves.look(at);
       seen += look.step().messages();

@@ -3,9 +3,9 @@ package io.kodama.app;
 import io.kodama.config.Config;
 import io.kodama.runtime.StartFailure;
 import io.kodama.store.MessagePlace;
-import io.kodama.store.PlainMoves;
-import io.kodama.store.PlainMoves.Step;
-import io.kodama.store.PlainMoves.Way;
+import io.kodama.store.RemoteMoves;
+import io.kodama.store.RemoteMoves.Step;
+import io.kodama.store.RemoteMoves.Way;
 import io.kodama.store.StoreUnavailableException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +19,11 @@ public final class HistoryMove {
   /** Later ones bring what servers had written meanwhile. */
   private static final int MOST_ROUNDS = 5;
 
-  private final PlainMoves moves;
+  private final RemoteMoves moves;
   private final Way way;
   private final Progress progress;
 
-  HistoryMove(PlainMoves moves, Way way, Consumer<String> progress) {
+  HistoryMove(RemoteMoves moves, Way way, Consumer<String> progress) {
     this.moves = moves;
     this.way = way;
     this.progress = new Progress(progress);
@@ -47,7 +47,7 @@ public final class HistoryMove {
               .formatted(toCassandra));
     }
     Way way = toCassandra ? Way.OUT : Way.BACK;
-    PlainMoves moves = installation.stores().plainMoves();
+    RemoteMoves moves = installation.stores().remoteMoves();
     try {
       progress.accept("About %,d messages to move.".formatted(moves.left(way)));
       return new HistoryMove(moves, way, progress).run();
@@ -91,7 +91,7 @@ public final class HistoryMove {
 
   private long moveAll(long before) {
     long moved = 0;
-    @Nullable MessagePlace at = PlainMoves.START;
+    @Nullable MessagePlace at = RemoteMoves.START;
     while (at != null) {
       Step step = moves.move(way, at);
       moved += step.messages();

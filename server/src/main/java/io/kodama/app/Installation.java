@@ -79,7 +79,7 @@ public final class Installation implements AutoCloseable {
                   schema -> BeforeUpgrade.copy(config, schema))
               : Stores.open(database, Duration.ZERO, Stores.NO_IDS);
       lifecycle.onStop("the database pool", stores::close);
-      PlainPlace.open(config, stores, Duration.ZERO, new Metrics());
+      RemotePlace.open(config, stores, Duration.ZERO, new Metrics());
       return new Installation(lifecycle, stores, database, isServed.get());
     } catch (StartFailure e) {
       lifecycle.close();

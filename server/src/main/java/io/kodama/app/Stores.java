@@ -29,9 +29,9 @@ import io.kodama.store.MessageStore;
 import io.kodama.store.NoticeStore;
 import io.kodama.store.PasskeyStore;
 import io.kodama.store.PeopleStore;
-import io.kodama.store.PlainMessageStore;
-import io.kodama.store.PlainMoves;
 import io.kodama.store.ProfileStore;
+import io.kodama.store.RemoteMessageStore;
+import io.kodama.store.RemoteMoves;
 import io.kodama.store.ResetStore;
 import io.kodama.store.RetentionStore;
 import io.kodama.store.RoomCareStore;
@@ -73,8 +73,8 @@ import io.kodama.store.postgres.PostgresMessageStore;
 import io.kodama.store.postgres.PostgresNoticeStore;
 import io.kodama.store.postgres.PostgresPasskeyStore;
 import io.kodama.store.postgres.PostgresPeopleStore;
-import io.kodama.store.postgres.PostgresPlainMoves;
 import io.kodama.store.postgres.PostgresProfileStore;
+import io.kodama.store.postgres.PostgresRemoteMoves;
 import io.kodama.store.postgres.PostgresResetStore;
 import io.kodama.store.postgres.PostgresRetentionStore;
 import io.kodama.store.postgres.PostgresRoomCareStore;
@@ -236,18 +236,18 @@ public record Stores(
    *
    * @param takesNew whether new messages go there; otherwise what lies there is only read
    */
-  void keepPlainMessagesIn(PlainMessageStore store, boolean takesNew) {
-    database.keepPlainMessagesIn(store, takesNew);
+  void keepMessagesIn(RemoteMessageStore store, boolean takesNew) {
+    database.keepMessagesIn(store, takesNew);
   }
 
   /** Whether some messages may lie in such a store, so that there has to be one. */
-  boolean needPlainStore() {
-    return database.needsPlainStore();
+  boolean needRemoteStore() {
+    return database.needsRemoteStore();
   }
 
   /** For stores that were told where plain messages lie. */
-  PlainMoves plainMoves() {
-    return new PostgresPlainMoves(database);
+  RemoteMoves remoteMoves() {
+    return new PostgresRemoteMoves(database);
   }
 
   /** Who this installation is to the push services of browsers; made when first asked for. */

@@ -67,7 +67,7 @@ public final class Metrics implements AutoCloseable {
   }
 
   /** What a store of plain messages was asked. */
-  public enum AskedPlain {
+  public enum AskedRemote {
     WRITE,
     READ,
     /** Whether a message is there already. */
@@ -255,7 +255,7 @@ public final class Metrics implements AutoCloseable {
   }
 
   /** One question to the store of plain messages, with what had to be asked again. */
-  public void asked(AskedPlain question, Duration time) {
+  public void asked(AskedRemote question, Duration time) {
     Timer.builder("kodama.plain.store")
         .description("Questions to the store of plain messages")
         .tags(Tags.of("question", word(question)))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.message.RoomId;
 import io.kodama.store.MessagePlace;
-import io.kodama.store.PlainMoves;
+import io.kodama.store.RemoteMoves;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ class HistoryMoveTest {
   private final List<String> told = new ArrayList<>();
 
   /** Two steps a round, of which the first finds so many messages. */
-  private static final class Moves implements PlainMoves {
+  private static final class Moves implements RemoteMoves {
 
     private final Deque<Integer> rounds = new ArrayDeque<>();
     private final List<MessagePlace> lost = new ArrayList<>();
@@ -64,7 +64,7 @@ class HistoryMoveTest {
     }
   }
 
-  private boolean run(Moves moves, PlainMoves.Way way) {
+  private boolean run(Moves moves, RemoteMoves.Way way) {
     return new HistoryMove(moves, way, told::add).run();
   }
 
@@ -72,7 +72,7 @@ class HistoryMoveTest {
   void shouldGoOnUntilNothingIsLeftToMove() {
     Moves moves = new Moves(500, 3, 0);
 
-    assertThat(run(moves, PlainMoves.Way.OUT)).isTrue();
+    assertThat(run(moves, RemoteMoves.Way.OUT)).isTrue();
 
     assertThat(told).containsExactly("503 messages moved, 0 are in neither place.");
     assertThat(moves.isUsed).isTrue();
@@ -82,17 +82,17 @@ class HistoryMoveTest {
   void shouldLetServersDoWithoutTheStoreOnceAllIsBack() {
     Moves moves = new Moves(500, 0);
 
-    assertThat(run(moves, PlainMoves.Way.BACK)).isTrue();
+    assertThat(run(moves, RemoteMoves.Way.BACK)).isTrue();
 
     assertThat(moves.isUsed).isFalse();
-    assertThat(moves.begun).isEqualTo(PlainMoves.Way.BACK);
+    assertThat(moves.begun).isEqualTo(RemoteMoves.Way.BACK);
   }
 
   @Test
   void shouldKeepTheStoreWhileSomeServerStillWritesToIt() {
     Moves moves = new Moves(500, 9, 9, 9, 9, 9);
 
-    assertThat(run(moves, PlainMoves.Way.BACK)).isFalse();
+    assertThat(run(moves, RemoteMoves.Way.BACK)).isFalse();
 
     assertThat(moves.isUsed).isTrue();
     assertThat(told.getLast()).contains("cassandra.takes-new");
@@ -103,7 +103,7 @@ class HistoryMoveTest {
     Moves moves = new Moves(0);
     moves.lost.add(MIDDLE);
 
-    assertThat(run(moves, PlainMoves.Way.BACK)).isFalse();
+    assertThat(run(moves, RemoteMoves.Way.BACK)).isFalse();
 
     assertThat(told).first().asString().contains("message 100 of room 7");
     assertThat(moves.isUsed).isTrue();

@@ -7,14 +7,14 @@ import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.config.ProgrammaticDriverConfigLoaderBuilder;
 import com.datastax.oss.driver.api.core.ssl.SslEngineFactory;
 import io.kodama.config.CassandraConfig;
-import io.kodama.store.PlainMessageService;
+import io.kodama.store.RemoteMessageService;
 import io.kodama.store.StoreUnavailableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Opens a session with the nodes that the configuration names. */
-public final class CassandraService implements PlainMessageService {
+public final class CassandraService implements RemoteMessageService {
 
   /** Of one attempt; a node that has died without a word costs no more. */
   private static final Duration ATTEMPT = Duration.ofSeconds(3);
@@ -35,7 +35,7 @@ public final class CassandraService implements PlainMessageService {
       session = open(config, tls);
       Cql cql = new Cql(config.keyspace());
       Schema.make(session, cql, config);
-      return new CassandraPlainMessageStore(session, cql, config.timeout());
+      return new CassandraRemoteMessageStore(session, cql, config.timeout());
     } catch (RuntimeException e) {
       if (session != null) {
         session.close();

@@ -1,6 +1,6 @@
 package io.kodama.store.cassandra;
 
-import static io.kodama.store.cassandra.CassandraPlainMessageStoreIT.message;
+import static io.kodama.store.cassandra.CassandraRemoteMessageStoreIT.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,7 +11,7 @@ import io.kodama.message.MessageKey;
 import io.kodama.message.RoomId;
 import io.kodama.runtime.FileTree;
 import io.kodama.store.MessagePlace;
-import io.kodama.store.PlainMessageService;
+import io.kodama.store.RemoteMessageService;
 import io.kodama.store.StoreUnavailableException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,8 +60,8 @@ class DisastersIT {
     away.placeIn("away");
     start();
 
-    try (PlainMessageService.Reached store = TestCassandra.reach(in("home", home));
-        PlainMessageService.Reached standby = TestCassandra.reach(in("away", away))) {
+    try (RemoteMessageService.Reached store = TestCassandra.reach(in("home", home));
+        RemoteMessageService.Reached standby = TestCassandra.reach(in("away", away))) {
       store.put(1, List.of(first));
       awaitRoom(standby, first);
 
@@ -91,7 +91,7 @@ class DisastersIT {
         Duration.ofSeconds(20));
   }
 
-  private static void awaitRoom(PlainMessageService.Reached store, Message... messages) {
+  private static void awaitRoom(RemoteMessageService.Reached store, Message... messages) {
     await()
         .atMost(PATIENCE)
         .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
@@ -104,7 +104,7 @@ class DisastersIT {
     start();
     CassandraNode node = nodes.getFirst();
     Path disk = folder.resolve(node.name());
-    try (PlainMessageService.Reached store =
+    try (RemoteMessageService.Reached store =
         TestCassandra.reach(TestCassandra.config(nodes, "kodama", PATIENCE))) {
       store.put(1, List.of(first));
       node.kill();

@@ -9,7 +9,7 @@ import io.kodama.LocalhostCertificate;
 import io.kodama.config.ConfigException;
 import io.kodama.message.Message;
 import io.kodama.message.RoomId;
-import io.kodama.store.PlainMessageService;
+import io.kodama.store.RemoteMessageService;
 import io.kodama.store.StoreUnavailableException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -28,12 +28,12 @@ class EncryptionIT {
   void shouldEncryptWhatItSays() throws Exception {
     Path authority = folder.resolve("authority.pem");
     Files.writeString(authority, TestCassandra.certificate().certificate());
-    Message message = CassandraPlainMessageStoreIT.message(ROOM, 1);
+    Message message = CassandraRemoteMessageStoreIT.message(ROOM, 1);
 
-    try (PlainMessageService.Reached store = reach(authority.toString())) {
+    try (RemoteMessageService.Reached store = reach(authority.toString())) {
       store.put(1, List.of(message));
       assertThat(store.run(ROOM, 1, 9)).containsExactly(message);
-      try (CqlSession session = CassandraPlainMessageStoreIT.session()) {
+      try (CqlSession session = CassandraRemoteMessageStoreIT.session()) {
         assertThat(session.execute("SELECT ssl_enabled FROM system_views.clients"))
             .extracting(client -> client.getBoolean("ssl_enabled"))
             .contains(true);
@@ -69,7 +69,7 @@ class EncryptionIT {
         .hasMessageContaining("no certificate");
   }
 
-  private static PlainMessageService.Reached reach(String authority) {
+  private static RemoteMessageService.Reached reach(String authority) {
     return new CassandraService().reach(TestCassandra.encrypted("tls", authority));
   }
 }

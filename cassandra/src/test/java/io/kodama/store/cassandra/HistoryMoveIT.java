@@ -14,7 +14,7 @@ import io.kodama.message.RoomId;
 import io.kodama.message.RoomType;
 import io.kodama.message.UserId;
 import io.kodama.store.PageRange;
-import io.kodama.store.PlainMessageStore;
+import io.kodama.store.RemoteMessageStore;
 import io.kodama.store.RoomHead;
 import io.kodama.store.RoomStore.NewRoom;
 import io.kodama.store.StoreUnavailableException;
@@ -61,15 +61,15 @@ class HistoryMoveIT {
       makeRoom(stores);
       write(stores, 2_500);
       List<Message> old = history(stores);
-      PlainMessageStore there = TestCassandra.reach(cassandra);
+      RemoteMessageStore there = TestCassandra.reach(cassandra);
 
-      stores.database().keepPlainMessagesIn(there, true);
+      stores.database().keepMessagesIn(there, true);
       assertThat(moveWhileWriting(stores, "cassandra"))
           .contains("messages moved, 0 are in neither place");
       assertThat(there.run(room, 1, 2_500)).isEqualTo(old);
       assertThat(history(stores)).startsWith(old.toArray(Message[]::new));
 
-      stores.database().keepPlainMessagesIn(there, false);
+      stores.database().keepMessagesIn(there, false);
       assertThat(moveWhileWriting(stores, "postgres"))
           .contains("0 are in neither place", "Servers can do without");
       assertThat(move("postgres")).contains("0 messages moved, 0 are in neither place");
@@ -83,9 +83,9 @@ class HistoryMoveIT {
   @Test
   void shouldNameWhatIsLostAndGiveItUpOnlyWhenToldHowMuch() throws Exception {
     try (Stores stores = Stores.open(database, Duration.ZERO, ids::incrementAndGet);
-        CqlSession session = CassandraPlainMessageStoreIT.session()) {
+        CqlSession session = CassandraRemoteMessageStoreIT.session()) {
       makeRoom(stores);
-      stores.database().keepPlainMessagesIn(TestCassandra.reach(cassandra), true);
+      stores.database().keepMessagesIn(TestCassandra.reach(cassandra), true);
       write(stores, 10);
       assertThat(command(0, true, "check")).contains("Every message is there");
 

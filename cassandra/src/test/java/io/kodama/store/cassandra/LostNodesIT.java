@@ -8,7 +8,7 @@ import io.kodama.local.CassandraNode;
 import io.kodama.message.Message;
 import io.kodama.message.MessageKey;
 import io.kodama.message.RoomId;
-import io.kodama.store.PlainMessageService;
+import io.kodama.store.RemoteMessageService;
 import io.kodama.store.StoreUnavailableException;
 import java.time.Duration;
 import java.util.List;
@@ -30,17 +30,17 @@ class LostNodesIT {
     nodes.forEach(CassandraNode::kill);
   }
 
-  private PlainMessageService.Reached reach(int count, Duration timeout) {
+  private RemoteMessageService.Reached reach(int count, Duration timeout) {
     nodes = TestCassandra.start(count);
     return TestCassandra.reach(TestCassandra.config(nodes, "kodama", timeout));
   }
 
   @Test
   void shouldSayInTimeThatItIsAwayAndHaveEverythingAfterwards() {
-    try (PlainMessageService.Reached store = reach(1, Duration.ofSeconds(4))) {
+    try (RemoteMessageService.Reached store = reach(1, Duration.ofSeconds(4))) {
       CassandraNode node = nodes.getFirst();
-      Message first = CassandraPlainMessageStoreIT.message(ROOM, 1);
-      Message second = CassandraPlainMessageStoreIT.message(ROOM, 2);
+      Message first = CassandraRemoteMessageStoreIT.message(ROOM, 1);
+      Message second = CassandraRemoteMessageStoreIT.message(ROOM, 2);
       store.put(1, List.of(first));
 
       node.kill();
@@ -60,7 +60,7 @@ class LostNodesIT {
     }
   }
 
-  private static void refuses(PlainMessageService.Reached store) {
+  private static void refuses(RemoteMessageService.Reached store) {
     long before = System.nanoTime();
     assertThatThrownBy(() -> store.run(ROOM, 1, 9)).isInstanceOf(StoreUnavailableException.class);
     assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(9));
@@ -68,12 +68,12 @@ class LostNodesIT {
 
   @Test
   void shouldGoOnWithoutOneOfThree() {
-    try (PlainMessageService.Reached store = reach(3, Duration.ofSeconds(20))) {
-      Message first = CassandraPlainMessageStoreIT.message(ROOM, 1);
+    try (RemoteMessageService.Reached store = reach(3, Duration.ofSeconds(20))) {
+      Message first = CassandraRemoteMessageStoreIT.message(ROOM, 1);
       store.put(1, List.of(first));
 
       nodes.get(0).kill();
-      Message second = CassandraPlainMessageStoreIT.message(ROOM, 2);
+      Message second = CassandraRemoteMessageStoreIT.message(ROOM, 2);
       store.put(2, List.of(second));
       assertThat(store.run(ROOM, 1, 9)).containsExactly(first, second);
 
@@ -82,7 +82,7 @@ class LostNodesIT {
       nodes.get(1).pause();
       assertThat(store.find(List.of(MessageKey.of(second)), Map.of(ROOM, 2L)))
           .containsExactly(second);
-      Message third = CassandraPlainMessageStoreIT.message(ROOM, 3);
+      Message third = CassandraRemoteMessageStoreIT.message(ROOM, 3);
       store.put(3, List.of(third));
 
       nodes.get(1).resume();

@@ -3,7 +3,7 @@ package io.kodama.store.cassandra;
 import io.kodama.store.AnswersContractTest;
 import io.kodama.store.ChangeStoreContractTest;
 import io.kodama.store.MessageStoreContractTest;
-import io.kodama.store.PlainMessageService;
+import io.kodama.store.RemoteMessageService;
 import io.kodama.store.postgres.StoreFixture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Nested;
 /** The contracts that PostgreSQL passes alone, with plain messages in a real Cassandra. */
 class StoreContractsIT {
 
-  private static PlainMessageService.Reached cassandra;
+  private static RemoteMessageService.Reached cassandra;
   private static StoreFixture both;
 
   @BeforeAll
   static void open() {
     cassandra = TestCassandra.reach(TestCassandra.shared("stores"));
-    both = StoreFixture.withPlain(cassandra);
+    both = StoreFixture.withRemote(cassandra);
   }
 
   @AfterAll

@@ -6,7 +6,7 @@ import io.kodama.LocalhostCertificate;
 import io.kodama.config.CassandraConfig;
 import io.kodama.local.CassandraNode;
 import io.kodama.runtime.FileTree;
-import io.kodama.store.PlainMessageService;
+import io.kodama.store.RemoteMessageService;
 import io.kodama.store.StoreUnavailableException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -118,7 +118,7 @@ final class TestCassandra {
   }
 
   /** Waits until the nodes know of each other. */
-  static PlainMessageService.Reached reach(CassandraConfig config) {
+  static RemoteMessageService.Reached reach(CassandraConfig config) {
     return await()
         .atMost(Duration.ofMinutes(2))
         .ignoreExceptionsInstanceOf(StoreUnavailableException.class)

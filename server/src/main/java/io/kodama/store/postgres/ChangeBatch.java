@@ -68,7 +68,7 @@ final class ChangeBatch {
   private record Turned(long rev, boolean on) {}
 
   private final Connection connection;
-  private final @Nullable Plain plain;
+  private final @Nullable Remote remote;
   private final Map<RoomId, Long> revs = new HashMap<>();
   private final Map<Place, Message> messages = new HashMap<>();
   private final Map<RoomId, Integer> pins = new HashMap<>();
@@ -84,11 +84,11 @@ final class ChangeBatch {
   private final Map<Place, Set<Long>> shrunk = new HashMap<>();
 
   /**
-   * @param plain null where all messages lie in the database
+   * @param remote null where all messages lie in the database
    */
-  ChangeBatch(Connection connection, @Nullable Plain plain) {
+  ChangeBatch(Connection connection, @Nullable Remote remote) {
     this.connection = connection;
-    this.plain = plain;
+    this.remote = remote;
   }
 
   List<Outcome> apply(List<Wanted> all) throws SQLException {
@@ -237,9 +237,9 @@ final class ChangeBatch {
       results.next(row -> pins.put(new RoomId(row.getLong(1)), row.getInt(2)));
       names.read(results);
     }
-    if (plain != null) {
+    if (remote != null) {
       places.removeAll(messages.keySet());
-      plain.arrivals().bringIn(connection, places).forEach(m -> messages.put(Place.of(m), m));
+      remote.arrivals().bringIn(connection, places).forEach(m -> messages.put(Place.of(m), m));
     }
   }
 

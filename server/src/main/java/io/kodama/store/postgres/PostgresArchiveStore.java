@@ -74,9 +74,9 @@ public final class PostgresArchiveStore implements ArchiveStore {
 
   @Override
   public Piece<Message> written(Room room, @Nullable UserId writer, long from) {
-    Plain plain = database.plain();
-    if (plain != null) {
-      return written(plain, room, writer, from);
+    Remote remote = database.remote();
+    if (remote != null) {
+      return written(remote, room, writer, from);
     }
     long upTo = from + WINDOW;
     List<Message> found =
@@ -97,9 +97,9 @@ public final class PostgresArchiveStore implements ArchiveStore {
   }
 
   private static Piece<Message> written(
-      Plain plain, Room room, @Nullable UserId writer, long from) {
+      Remote remote, Room room, @Nullable UserId writer, long from) {
     Part part =
-        plain
+        remote
             .rows()
             .read(List.of(Part.Asked.first(room.roomId(), from, room.lastSeq(), AT_ONCE)))
             .getFirst();

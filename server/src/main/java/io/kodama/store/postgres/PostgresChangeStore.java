@@ -40,7 +40,7 @@ public final class PostgresChangeStore implements ChangeStore {
         : database.transact(
             "change " + changes.size() + " messages",
             connection ->
-                new ChangeBatch(connection, database.plainInTransaction()).apply(changes));
+                new ChangeBatch(connection, database.remoteInTransaction()).apply(changes));
   }
 
   @Override

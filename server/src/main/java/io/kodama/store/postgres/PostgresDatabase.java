@@ -4,7 +4,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.kodama.config.DbConfig;
 import io.kodama.runtime.HostLookup;
-import io.kodama.store.PlainMessageStore;
+import io.kodama.store.RemoteMessageStore;
 import io.kodama.store.StoreUnavailableException;
 import io.kodama.store.UnstorableException;
 import io.kodama.telemetry.Metrics;
@@ -57,7 +57,7 @@ public final class PostgresDatabase implements AutoCloseable {
   private final ReadinessProbe probe;
   private volatile @Nullable Sweeper sweeper;
   private volatile @Nullable Standby standby;
-  private volatile @Nullable Plain plain;
+  private volatile @Nullable Remote remote;
 
   /** Opens the pool; the database need not answer yet. */
   public PostgresDatabase(DbConfig config) {
@@ -93,29 +93,29 @@ public final class PostgresDatabase implements AutoCloseable {
    *
    * @param takesNew whether new ones go there too; otherwise what lies there is only read
    */
-  public void keepPlainMessagesIn(PlainMessageStore store, boolean takesNew) {
-    plain = Plain.of(this, store, takesNew);
+  public void keepMessagesIn(RemoteMessageStore store, boolean takesNew) {
+    remote = Remote.of(this, store, takesNew);
   }
 
   /** Whether some messages may lie in such a store: without it the history has holes. */
-  public boolean needsPlainStore() {
+  public boolean needsRemoteStore() {
     return autocommit(
         "look whether messages lie elsewhere",
         connection -> {
-          try (Query statement = Sql.of("plain", "is_used").on(connection)) {
+          try (Query statement = Sql.of("remote", "is_used").on(connection)) {
             return statement.one(row -> row.getBoolean(1)).orElseThrow();
           }
         });
   }
 
   /** Null where all messages lie here. */
-  @Nullable Plain plain() {
-    return plain;
+  @Nullable Remote remote() {
+    return remote;
   }
 
   /** The same for one transaction. */
-  @Nullable Plain plainInTransaction() {
-    Plain elsewhere = plain;
+  @Nullable Remote remoteInTransaction() {
+    Remote elsewhere = remote;
     return elsewhere == null ? null : elsewhere.hurried();
   }
 
@@ -234,7 +234,7 @@ public final class PostgresDatabase implements AutoCloseable {
     if (reading != null) {
       reading.close();
     }
-    Plain elsewhere = plain;
+    Remote elsewhere = remote;
     if (elsewhere != null) {
       elsewhere.store().close();
     }
@@ -327,7 +327,7 @@ public final class PostgresDatabase implements AutoCloseable {
   private <T> T inTransaction(Work<T> work) throws SQLException {
     try (Connection connection = pool.getConnection()) {
       try {
-        Plain elsewhere = plain;
+        Remote elsewhere = remote;
         if (elsewhere != null) {
           elsewhere.numbers().begin(connection);
         }

@@ -145,14 +145,14 @@ public final class PostgresImportStore implements ImportStore {
   @Override
   public Map<Long, Integer> countFiles(RoomId room, Collection<Long> seqs) {
     Map<Long, Integer> counted = countFilesHere(room, seqs);
-    Plain plain = database.plain();
-    if (plain != null && counted.size() < seqs.size()) {
+    Remote remote = database.remote();
+    if (remote != null && counted.size() < seqs.size()) {
       List<MessagePlace> others =
           seqs.stream()
               .filter(seq -> !counted.containsKey(seq))
               .map(seq -> new MessagePlace(room, seq))
               .toList();
-      plain.rows().at(others).values().stream()
+      remote.rows().at(others).values().stream()
           .filter(message -> !message.isDeleted())
           .forEach(message -> counted.put(message.seq(), message.files().size()));
     }
@@ -175,9 +175,9 @@ public final class PostgresImportStore implements ImportStore {
 
   /** Something happens with messages that may lie elsewhere. */
   private void keep(Connection connection, RoomId room, Collection<Long> seqs) throws SQLException {
-    Plain plain = database.plainInTransaction();
-    if (plain != null) {
-      plain.arrivals().keep(connection, seqs.stream().map(seq -> new Place(room, seq)).toList());
+    Remote remote = database.remoteInTransaction();
+    if (remote != null) {
+      remote.arrivals().keep(connection, seqs.stream().map(seq -> new Place(room, seq)).toList());
     }
   }
 

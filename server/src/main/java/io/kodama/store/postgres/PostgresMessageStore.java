@@ -70,31 +70,31 @@ public final class PostgresMessageStore implements MessageStore {
       return List.of();
     }
     drafts.forEach(PostgresMessageStore::requireText);
-    Plain plain = database.plain();
-    return plain == null
+    Remote remote = database.remote();
+    return remote == null
         ? database.transact(
             "append " + drafts.size() + " drafts",
             connection -> new AppendBatch(connection, ids, waits).append(drafts))
-        : append(plain, drafts, waits);
+        : append(remote, drafts, waits);
   }
 
   /**
    * In one transaction, or in several while the other store is slow. When one of these fails, those
    * before it stand: whoever calls again with the same batch finds them as repeats.
    */
-  private List<AppendOutcome> append(Plain plain, List<Draft> drafts, boolean waits) {
+  private List<AppendOutcome> append(Remote remote, List<Draft> drafts, boolean waits) {
     List<AppendOutcome> outcomes = new ArrayList<>(drafts.size());
-    int atOnce = Math.min(drafts.size(), plain.pace().most());
+    int atOnce = Math.min(drafts.size(), remote.pace().most());
     while (outcomes.size() < drafts.size()) {
       int from = outcomes.size();
       int to = Math.min(drafts.size(), from + atOnce);
-      outcomes.addAll(appendAtOnce(plain, drafts.subList(from, to), waits));
+      outcomes.addAll(appendAtOnce(remote, drafts.subList(from, to), waits));
     }
-    plain.pace().succeeded(atOnce);
+    remote.pace().succeeded(atOnce);
     return outcomes;
   }
 
-  private List<AppendOutcome> appendAtOnce(Plain plain, List<Draft> drafts, boolean waits) {
+  private List<AppendOutcome> appendAtOnce(Remote remote, List<Draft> drafts, boolean waits) {
     Set<RoomId> written = new HashSet<>();
     boolean isCommitted = false;
     try {
@@ -102,19 +102,19 @@ public final class PostgresMessageStore implements MessageStore {
           database.transact(
               "append " + drafts.size() + " drafts",
               connection ->
-                  new PlainAppend(connection, plain.hurried(), ids, waits, written::addAll)
+                  new RemoteAppend(connection, remote.hurried(), ids, waits, written::addAll)
                       .append(drafts));
       isCommitted = true;
       return outcomes;
     } catch (StoreUnavailableException e) {
       boolean wasHeldUp = !waits && written.isEmpty(); // by somebody who held a room
       if (!wasHeldUp) {
-        plain.pace().failed(drafts.size());
+        remote.pace().failed(drafts.size());
       }
       throw e;
     } finally {
       if (!isCommitted) {
-        plain.unsettled().addAll(written);
+        remote.unsettled().addAll(written);
       }
     }
   }
@@ -134,9 +134,9 @@ public final class PostgresMessageStore implements MessageStore {
 
   @Override
   public MessagePage page(RoomId room, PageRange range, int limit, RoomHead known) {
-    Plain plain = database.plain();
-    if (plain != null) {
-      return new PlainPages(plain.rows()).page(room, range, limit, known);
+    Remote remote = database.remote();
+    if (remote != null) {
+      return new RemotePages(remote.rows()).page(room, range, limit, known);
     }
     return switch (range) {
       case PageRange.After(long after) -> pageAfter(room, after, Long.MAX_VALUE, limit, known);
@@ -199,9 +199,9 @@ public final class PostgresMessageStore implements MessageStore {
   public List<Message> run(RoomId room, long fromSeq, long toSeq, int limit) {
     long from = Math.max(1, fromSeq);
     long length = Math.min(limit, toSeq - from + 1);
-    Plain plain = database.plain();
-    if (plain != null && length > 0) {
-      return plain
+    Remote remote = database.remote();
+    if (remote != null && length > 0) {
+      return remote
           .rows()
           .read(List.of(Part.Asked.first(room, from - 1, toSeq, limit)))
           .getFirst()
@@ -266,8 +266,8 @@ public final class PostgresMessageStore implements MessageStore {
       return Set.of();
     }
     Set<MessageKey> here = storedHere(keys);
-    Plain plain = database.plain();
-    return plain == null || here.size() == keys.size() ? here : withPlain(plain, keys, here);
+    Remote remote = database.remote();
+    return remote == null || here.size() == keys.size() ? here : withRemote(remote, keys, here);
   }
 
   private Set<MessageKey> storedHere(Collection<MessageKey> keys) {
@@ -284,15 +284,15 @@ public final class PostgresMessageStore implements MessageStore {
   }
 
   /** Adds those that lie elsewhere, or came from there since they were looked for here. */
-  private Set<MessageKey> withPlain(
-      Plain plain, Collection<MessageKey> keys, Set<MessageKey> here) {
+  private Set<MessageKey> withRemote(
+      Remote remote, Collection<MessageKey> keys, Set<MessageKey> here) {
     Set<MessageKey> others = new HashSet<>(keys);
     others.removeAll(here);
     Map<RoomId, Long> ends = new HashMap<>();
     heads(others.stream().map(MessageKey::roomId).collect(Collectors.toSet()))
         .forEach((room, head) -> ends.put(room, head.seq()));
     Set<MessageKey> all = new HashSet<>(here);
-    plain.rows().find(others, ends).forEach(message -> all.add(MessageKey.of(message)));
+    remote.rows().find(others, ends).forEach(message -> all.add(MessageKey.of(message)));
     others.removeAll(all);
     if (!others.isEmpty()) {
       all.addAll(storedHere(others));

@@ -86,9 +86,9 @@ public final class PostgresNoticeStore implements NoticeStore {
 
   @Override
   public Map<Range, List<Message>> newest(List<Range> ranges, int limitEach) {
-    Plain plain = database.plain();
-    if (plain != null) {
-      return new PlainNotices(database, plain.rows()).newest(ranges, limitEach);
+    Remote remote = database.remote();
+    if (remote != null) {
+      return new RemoteNotices(database, remote.rows()).newest(ranges, limitEach);
     }
     return database.autocommit(
         "read the newest messages of " + ranges.size() + " ranges",
@@ -256,9 +256,9 @@ public final class PostgresNoticeStore implements NoticeStore {
   @Override
   public Map<UserId, Map<RoomId, Integer>> unread(
       Collection<UserId> users, Instant now, Instant notBefore) {
-    Plain plain = database.plain();
-    if (plain != null) {
-      return new PlainNotices(database, plain.rows()).unread(users, now, notBefore);
+    Remote remote = database.remote();
+    if (remote != null) {
+      return new RemoteNotices(database, remote.rows()).unread(users, now, notBefore);
     }
     return database.autocommit(
         "count what " + users.size() + " users have not read",

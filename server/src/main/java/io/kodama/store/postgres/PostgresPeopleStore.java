@@ -147,7 +147,7 @@ public final class PostgresPeopleStore implements PeopleStore {
           if (admins.equals(List.of(user))) {
             return new Removed.LastAdmin();
           }
-          Removal removal = new Removal(connection, database.plainInTransaction(), user);
+          Removal removal = new Removal(connection, database.remoteInTransaction(), user);
           List<Departure> left = removal.leaveRooms(now);
           removal.forget();
           new AuditLog(connection, by, now).add(Action.USER_REMOVED, user.toString());
@@ -160,7 +160,8 @@ public final class PostgresPeopleStore implements PeopleStore {
     List<RoomId> rooms =
         database.autocommit(
             "list rooms of user " + user,
-            connection -> new Removal(connection, database.plainInTransaction(), user).roomsEver());
+            connection ->
+                new Removal(connection, database.remoteInTransaction(), user).roomsEver());
     for (RoomId room : rooms) {
       int deleted;
       do {
@@ -168,22 +169,22 @@ public final class PostgresPeopleStore implements PeopleStore {
             database.transact(
                 "delete messages of user " + user,
                 connection ->
-                    new Removal(connection, database.plainInTransaction(), user)
+                    new Removal(connection, database.remoteInTransaction(), user)
                         .deleteMessages(room, MESSAGES_AT_ONCE, now));
       } while (deleted == MESSAGES_AT_ONCE);
-      Plain plain = database.plain();
-      if (plain != null) {
-        deletePlain(plain, room, user, now);
+      Remote remote = database.remote();
+      if (remote != null) {
+        deleteRemote(remote, room, user, now);
       }
     }
   }
 
   /** Nothing knows where they lie: the whole room is looked through. */
-  private void deletePlain(Plain plain, RoomId room, UserId user, Instant now) {
+  private void deleteRemote(Remote remote, RoomId room, UserId user, Instant now) {
     Part part = Part.none(room);
     do {
       part =
-          plain
+          remote
               .rows()
               .read(List.of(Part.Asked.first(room, part.upTo(), Long.MAX_VALUE, PLACES_AT_ONCE)))
               .getFirst();
@@ -191,7 +192,7 @@ public final class PostgresPeopleStore implements PeopleStore {
       database.transact(
           "delete plain messages of user " + user,
           connection -> {
-            new Removal(connection, database.plainInTransaction(), user).delete(messages, now);
+            new Removal(connection, database.remoteInTransaction(), user).delete(messages, now);
             return true;
           });
     } while (part.messages().size() == PLACES_AT_ONCE);

@@ -25,8 +25,8 @@ public final class PostgresRetentionStore implements RetentionStore {
   private static final Sql OVERDUE = Sql.of("retention", "overdue_rooms");
   private static final Sql TAKE_TURN = Sql.of("retention", "take_turn");
   private static final Sql OLDEST = Sql.of("retention", "oldest_messages");
-  private static final Sql EXPIRY = Sql.of("plain", "expiry_of_room");
-  private static final Sql NOTE_OLDEST = Sql.of("plain", "note_oldest");
+  private static final Sql EXPIRY = Sql.of("remote", "expiry_of_room");
+  private static final Sql NOTE_OLDEST = Sql.of("remote", "note_oldest");
   private static final Sql PASS = Sql.of("retention", "pass_messages");
 
   /** Few enough that who writes in the room waits for some hundredths of a second at most. */
@@ -101,17 +101,17 @@ public final class PostgresRetentionStore implements RetentionStore {
               return Step.TAKEN;
             }
           }
-          Plain plain = database.plainInTransaction();
+          Remote remote = database.remoteInTransaction();
           List<Oldest> oldest =
-              plain == null
+              remote == null
                   ? oldest(connection, room, serverDays, now)
-                  : oldest(plain, connection, room, serverDays, now);
+                  : oldest(remote, connection, room, serverDays, now);
           List<Oldest> over = oldest.stream().takeWhile(Oldest::over).toList();
           if (over.isEmpty()) {
             return Step.DONE;
           }
           pass(connection, room, over.getLast().seq());
-          new ChangeBatch(connection, plain)
+          new ChangeBatch(connection, remote)
               .apply(
                   over.stream()
                       .filter(message -> !message.deleted())
@@ -149,9 +149,9 @@ public final class PostgresRetentionStore implements RetentionStore {
    * stays, so that nobody has to ask there whether it is over.
    */
   private static List<Oldest> oldest(
-      Plain plain, Connection connection, RoomId room, int serverDays, Instant now)
+      Remote remote, Connection connection, RoomId room, int serverDays, Instant now)
       throws SQLException {
-    PlainArrivals.lock(connection, List.of(room));
+    RemoteArrivals.lock(connection, List.of(room));
     Optional<Expiry> found;
     try (Query statement = EXPIRY.on(connection)) {
       statement.set("room_id", room.value());
@@ -164,7 +164,7 @@ public final class PostgresRetentionStore implements RetentionStore {
     Expiry expiry = found.get();
     Part.Asked part =
         Part.Asked.first(room, expiry.expiredSeq(), Long.MAX_VALUE, MESSAGES_AT_ONCE + 1);
-    List<Message> messages = plain.rows().read(connection, List.of(part)).getFirst().messages();
+    List<Message> messages = remote.rows().read(connection, List.of(part)).getFirst().messages();
     List<Oldest> oldest =
         messages.stream()
             .limit(MESSAGES_AT_ONCE)

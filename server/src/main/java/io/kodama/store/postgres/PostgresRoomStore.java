@@ -153,16 +153,16 @@ public final class PostgresRoomStore implements RoomStore {
   }
 
   /** Adds the newest messages that lie elsewhere. */
-  private List<ActiveRoom> withPlain(List<ActiveRoom> rooms) {
-    Plain plain = database.plain();
+  private List<ActiveRoom> withRemote(List<ActiveRoom> rooms) {
+    Remote remote = database.remote();
     List<MessagePlace> places =
-        plain == null
+        remote == null
             ? List.of()
             : rooms.stream().filter(ActiveRoom::lacksMessage).map(ActiveRoom::shown).toList();
-    if (plain == null || places.isEmpty()) {
+    if (remote == null || places.isEmpty()) {
       return rooms;
     }
-    Map<MessagePlace, Message> messages = plain.rows().at(places);
+    Map<MessagePlace, Message> messages = remote.rows().at(places);
     return rooms.stream().map(room -> room.with(messages)).toList();
   }
 
@@ -184,7 +184,7 @@ public final class PostgresRoomStore implements RoomStore {
               }
             });
     boolean hasMore = rows.size() > limit;
-    List<ActiveRoom> page = withPlain(hasMore ? rows.subList(0, limit) : rows);
+    List<ActiveRoom> page = withRemote(hasMore ? rows.subList(0, limit) : rows);
     ActiveRoom last = hasMore ? page.getLast() : null;
     return new Slice<>(
         page.stream().map(ActiveRoom::summary).toList(),

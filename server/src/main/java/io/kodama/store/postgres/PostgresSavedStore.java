@@ -41,20 +41,20 @@ public final class PostgresSavedStore implements SavedStore {
 
   /** Where a message stands that may lie elsewhere; nothing where none does. */
   private Optional<MessagePlace> find(UserId user, MessageId message) {
-    Plain plain = database.plain();
-    return plain == null
+    Remote remote = database.remote();
+    return remote == null
         ? Optional.empty()
-        : new PlainPlaces(database, plain.rows()).find(user, message);
+        : new RemotePlaces(database, remote.rows()).find(user, message);
   }
 
   /** Only what lies here can be saved. */
   private void keep(MessagePlace place) {
-    Plain plain = database.plainInTransaction();
-    if (plain != null) {
+    Remote remote = database.remoteInTransaction();
+    if (remote != null) {
       database.transact(
           "keep a message that is saved",
           connection -> {
-            plain.arrivals().keep(connection, List.of(Place.of(place)));
+            remote.arrivals().keep(connection, List.of(Place.of(place)));
             return true;
           });
     }

@@ -27,7 +27,7 @@ public final class PostgresSearchStore implements SearchStore {
   private static final Sql CALLED = Sql.of("search", "called_users");
   private static final Sql VISIBLE = Sql.of("search", "visible_messages");
 
-  private static final Sql MEMBER_OF = Sql.of("plain", "rooms_of_member");
+  private static final Sql MEMBER_OF = Sql.of("remote", "rooms_of_member");
 
   /** As the statements have it. */
   private static final int MOST_OF_A_RANGE = 10_000;
@@ -91,18 +91,18 @@ public final class PostgresSearchStore implements SearchStore {
 
   @Override
   public List<Message> messages(Collection<Range> ranges) {
-    Plain plain = database.plain();
-    return plain == null ? read(NEW, ranges) : read(plain, ranges);
+    Remote remote = database.remote();
+    return remote == null ? read(NEW, ranges) : read(remote, ranges);
   }
 
-  private static List<Message> read(Plain plain, Collection<Range> ranges) {
+  private static List<Message> read(Remote remote, Collection<Range> ranges) {
     List<Part.Asked> parts =
         ranges.stream()
             .map(
                 range ->
                     Part.Asked.first(range.roomId(), range.after(), range.upTo(), MOST_OF_A_RANGE))
             .toList();
-    return plain.rows().read(parts).stream().flatMap(part -> part.messages().stream()).toList();
+    return remote.rows().read(parts).stream().flatMap(part -> part.messages().stream()).toList();
   }
 
   @Override
@@ -164,9 +164,9 @@ public final class PostgresSearchStore implements SearchStore {
 
   @Override
   public List<Message> visible(UserId reader, List<MessagePlace> places) {
-    Plain plain = database.plain();
-    if (plain != null && !places.isEmpty()) {
-      return visible(plain, reader, places);
+    Remote remote = database.remote();
+    if (remote != null && !places.isEmpty()) {
+      return visible(remote, reader, places);
     }
     return places.isEmpty()
         ? List.of()
@@ -182,7 +182,7 @@ public final class PostgresSearchStore implements SearchStore {
             });
   }
 
-  private List<Message> visible(Plain plain, UserId reader, List<MessagePlace> places) {
+  private List<Message> visible(Remote remote, UserId reader, List<MessagePlace> places) {
     Set<RoomId> rooms =
         database.autocommit(
             "read where user " + reader + " is a member",
@@ -194,7 +194,7 @@ public final class PostgresSearchStore implements SearchStore {
               }
             });
     Map<MessagePlace, Message> messages =
-        plain.rows().at(places.stream().filter(place -> rooms.contains(place.roomId())).toList());
+        remote.rows().at(places.stream().filter(place -> rooms.contains(place.roomId())).toList());
     return places.stream().map(messages::get).filter(Objects::nonNull).toList();
   }
 }

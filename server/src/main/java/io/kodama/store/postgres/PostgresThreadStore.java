@@ -123,14 +123,14 @@ public final class PostgresThreadStore implements ThreadStore {
   /** Runs a statement again for which a message was not there, when it comes from elsewhere. */
   private boolean onceThere(RoomId room, long seq, String what, Work<Boolean> statement) {
     boolean isDone = database.autocommit(what, statement);
-    Plain plain = isDone ? null : database.plainInTransaction();
-    if (plain == null) {
+    Remote remote = isDone ? null : database.remoteInTransaction();
+    if (remote == null) {
       return isDone;
     }
     return database.transact(
         what,
         connection -> {
-          plain.arrivals().keep(connection, List.of(new Place(room, seq)));
+          remote.arrivals().keep(connection, List.of(new Place(room, seq)));
           return statement.run(connection);
         });
   }

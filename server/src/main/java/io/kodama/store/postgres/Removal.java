@@ -23,15 +23,15 @@ final class Removal {
   private static final Sql SOME_MESSAGES = Sql.of("people", "some_messages");
 
   private final Connection connection;
-  private final @Nullable Plain plain;
+  private final @Nullable Remote remote;
   private final UserId user;
 
   /**
-   * @param plain null where all messages lie in the database
+   * @param remote null where all messages lie in the database
    */
-  Removal(Connection connection, @Nullable Plain plain, UserId user) {
+  Removal(Connection connection, @Nullable Remote remote, UserId user) {
     this.connection = connection;
-    this.plain = plain;
+    this.remote = remote;
     this.user = user;
   }
 
@@ -76,7 +76,7 @@ final class Removal {
       statement.set("limit", limit);
       deletions = statement.all(row -> deletion(room, row.getLong(1), now));
     }
-    new ChangeBatch(connection, plain).apply(deletions);
+    new ChangeBatch(connection, remote).apply(deletions);
     return deletions.size();
   }
 
@@ -88,7 +88,7 @@ final class Removal {
             .map(message -> deletion(message.roomId(), message.seq(), now))
             .toList();
     if (!deletions.isEmpty()) {
-      new ChangeBatch(connection, plain).apply(deletions);
+      new ChangeBatch(connection, remote).apply(deletions);
     }
   }
 

@@ -20,10 +20,10 @@ record RoomCursor(String activity, long roomId) {
    */
   static RoomCursor parse(String text) {
     try {
-      String plain = new String(Base64.getUrlDecoder().decode(text), StandardCharsets.UTF_8);
-      int space = plain.indexOf(' ');
-      String activity = java.time.Instant.parse(plain.substring(0, Math.max(0, space))).toString();
-      return new RoomCursor(activity, Long.parseLong(plain.substring(space + 1)));
+      String remote = new String(Base64.getUrlDecoder().decode(text), StandardCharsets.UTF_8);
+      int space = remote.indexOf(' ');
+      String activity = java.time.Instant.parse(remote.substring(0, Math.max(0, space))).toString();
+      return new RoomCursor(activity, Long.parseLong(remote.substring(space + 1)));
     } catch (IllegalArgumentException | java.time.DateTimeException e) {
       throw new UnknownCursorException();
     }

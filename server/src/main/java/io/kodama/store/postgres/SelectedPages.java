@@ -41,9 +41,9 @@ final class SelectedPages {
 
   /** A standby has them all once it has all that the caller knows of the room. */
   MessagePage page(RoomId room, Selection selection, PageRange range, int limit, RoomHead known) {
-    Plain plain = database.plain();
-    if (plain != null && selection instanceof Selection.InRoom) {
-      return new PlainPages(plain.rows()).shown(room, range, limit, known);
+    Remote remote = database.remote();
+    if (remote != null && selection instanceof Selection.InRoom) {
+      return new RemotePages(remote.rows()).shown(room, range, limit, known);
     }
     Bounds bounds = Bounds.of(range);
     List<RoomRow> rows =

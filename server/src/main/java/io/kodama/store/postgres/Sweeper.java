@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Removes what nobody can reach any more, a little at a time, so that no lock is held for long: the
- * messages of deleted rooms, texts that another store still has ({@link PlainSweep}), what was
+ * messages of deleted rooms, texts that another store still has ({@link RemoteSweep}), what was
  * under a legal hold, and sign-ins whose tokens have all expired; in time also codes that were good
  * once, statuses that are over, and the audit log's refused sign-ins, of which anybody can make
  * many. Every server runs one; they share the work by locks. A virtual thread of its own.
@@ -72,11 +72,11 @@ final class Sweeper implements AutoCloseable {
 
   private boolean step() {
     try {
-      Plain plain = database.plain();
+      Remote remote = database.remote();
       boolean room =
-          plain == null
+          remote == null
               ? database.transact("remove messages of a deleted room", Sweeper::sweepRoom)
-              : new PlainSweep(database, plain).step();
+              : new RemoteSweep(database, remote).step();
       database.transact("remove old codes and refusals", this::sweepOld);
       boolean family = database.transact("remove expired sign-ins", this::sweepFamilies);
       boolean hold = database.transact("forget what nobody holds", PostgresHoldStore::sweep);

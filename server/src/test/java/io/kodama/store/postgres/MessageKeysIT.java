@@ -26,7 +26,7 @@ class MessageKeysIT {
 
   @BeforeAll
   static void open() {
-    store = new StoreFixture(TestPostgres.withoutPlain());
+    store = new StoreFixture(TestPostgres.withoutRemote());
     ann = store.user();
   }
 

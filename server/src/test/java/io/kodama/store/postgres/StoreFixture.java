@@ -7,7 +7,7 @@ import io.kodama.message.RoomType;
 import io.kodama.message.UserId;
 import io.kodama.store.AppendOutcome;
 import io.kodama.store.ChangeStoreContractTest;
-import io.kodama.store.PlainMessageStore;
+import io.kodama.store.RemoteMessageStore;
 import io.kodama.store.RoomStore.NewRoom;
 import io.kodama.store.UserStore.NewUser;
 import java.time.Instant;
@@ -54,9 +54,9 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
   }
 
   /** With plain messages in a store of their own. */
-  public static StoreFixture withPlain(PlainMessageStore plain) {
+  public static StoreFixture withRemote(RemoteMessageStore remote) {
     StoreFixture store = new StoreFixture();
-    store.database.keepPlainMessagesIn(plain, true);
+    store.database.keepMessagesIn(remote, true);
     return store;
   }
 

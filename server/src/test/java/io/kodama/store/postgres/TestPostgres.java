@@ -2,7 +2,7 @@ package io.kodama.store.postgres;
 
 import io.kodama.config.DbConfig;
 import io.kodama.runtime.FileTree;
-import io.kodama.store.MemoryPlainMessageStore;
+import io.kodama.store.MemoryRemoteMessageStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -86,19 +86,19 @@ public final class TestPostgres {
   }
 
   /**
-   * A database of its own with the schema; the caller closes it. With {@code -Dkodama.test.plain}
+   * A database of its own with the schema; the caller closes it. With {@code -Dkodama.test.remote}
    * plain messages lie in a store of their own, so that whatever is tested is tested so.
    */
   public static PostgresDatabase migrated() {
-    PostgresDatabase database = withoutPlain();
-    if (System.getProperty("kodama.test.plain") != null) {
-      database.keepPlainMessagesIn(new MemoryPlainMessageStore(), true);
+    PostgresDatabase database = withoutRemote();
+    if (System.getProperty("kodama.test.remote") != null) {
+      database.keepMessagesIn(new MemoryRemoteMessageStore(), true);
     }
     return database;
   }
 
   /** The same for tests of what lies in the database itself. */
-  static PostgresDatabase withoutPlain() {
+  static PostgresDatabase withoutRemote() {
     PostgresDatabase database = new PostgresDatabase(create(nextName(), Template.NAME));
     database.migrate();
     return database;

@@ -1,0 +1,76 @@
+package io.kodama.app;
+
+import io.kodama.message.Message;
+import io.kodama.message.MessageKey;
+import io.kodama.message.RoomId;
+import io.kodama.store.MessagePlace;
+import io.kodama.store.RemoteMessageStore;
+import io.kodama.store.StoreUnavailableException;
+import io.kodama.telemetry.Metrics;
+import io.kodama.telemetry.Metrics.AskedRemote;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** A store of plain messages whose answers are counted and timed. */
+record MeasuredRemoteStore(RemoteMessageStore store, Metrics metrics)
+    implements RemoteMessageStore {
+
+  private <T> T measured(AskedRemote question, Supplier<T> call) {
+    long start = System.nanoTime();
+    try {
+      T answer = call.get();
+      metrics.asked(question, Duration.ofNanos(System.nanoTime() - start));
+      return answer;
+    } catch (StoreUnavailableException e) {
+      metrics.asked(AskedRemote.IN_VAIN, Duration.ofNanos(System.nanoTime() - start));
+      throw e;
+    }
+  }
+
+  private void written(Runnable call) {
+    measured(
+        AskedRemote.WRITE,
+        () -> {
+          call.run();
+          return true;
+        });
+  }
+
+  @Override
+  public void put(long number, List<Message> messages) {
+    written(() -> store.put(number, messages));
+  }
+
+  @Override
+  public List<Message> run(RoomId room, long fromSeq, long toSeq) {
+    return measured(AskedRemote.READ, () -> store.run(room, fromSeq, toSeq));
+  }
+
+  @Override
+  public List<Message> at(Collection<MessagePlace> places) {
+    return measured(AskedRemote.READ, () -> store.at(places));
+  }
+
+  @Override
+  public List<Message> find(Collection<MessageKey> keys, Map<RoomId, Long> ends) {
+    return measured(AskedRemote.FIND, () -> store.find(keys, ends));
+  }
+
+  @Override
+  public void erase(long number, Collection<MessagePlace> places) {
+    written(() -> store.erase(number, places));
+  }
+
+  @Override
+  public void forget(long number, RoomId room, long end) {
+    written(() -> store.forget(number, room, end));
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}

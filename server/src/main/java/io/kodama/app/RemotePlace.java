@@ -1,0 +1,127 @@
+package io.kodama.app;
+
+import io.kodama.config.CassandraConfig;
+import io.kodama.config.Config;
+import io.kodama.runtime.Backoff;
+import io.kodama.runtime.StartFailure;
+import io.kodama.store.RemoteMessageService;
+import io.kodama.store.StoreUnavailableException;
+import io.kodama.telemetry.Metrics;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reaches the store of plain messages. Its library lies in the folder {@code cassandra} beside the
+ * server's jar, and is loaded here and by nobody else: a server that is told of no such store does
+ * without.
+ */
+final class RemotePlace {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RemotePlace.class);
+  private static final String LIBRARY = "cassandra";
+
+  private RemotePlace() {}
+
+  /**
+   * Has stores use the one that the configuration names, and waits for it while it starts; where it
+   * names none, they must not need any. Blocks.
+   *
+   * @return what was reached; closed with the stores
+   * @throws StartFailure when it does not answer in time, or there is no library for it
+   */
+  static Optional<RemoteMessageService.Reached> open(
+      Config config, Stores stores, Duration patience, Metrics metrics) throws StartFailure {
+    if (config.cassandra().isEmpty()) {
+      if (stores.needRemoteStore()) {
+        throw new StartFailure(
+            "cassandra.nodes is not set, but messages of this installation lie in a Cassandra: name"
+                + " its nodes, or bring them back with `kodama history move --to postgres` first");
+      }
+      return Optional.empty();
+    }
+    CassandraConfig cassandra = config.cassandra().get();
+    RemoteMessageService.Reached reached = reach(cassandra, patience);
+    stores.keepMessagesIn(new MeasuredRemoteStore(reached, metrics), cassandra.takesNew());
+    return Optional.of(reached);
+  }
+
+  private static RemoteMessageService.Reached reach(CassandraConfig config, Duration patience)
+      throws StartFailure {
+    RemoteMessageService service = service();
+    Backoff backoff =
+        new Backoff(Duration.ofMillis(200), Duration.ofSeconds(1), RandomGenerator.getDefault());
+    long deadline = System.nanoTime() + patience.toNanos();
+    String where = String.join(", ", config.nodes());
+    for (boolean isFirst = true; ; isFirst = false) {
+      try {
+        return service.reach(config);
+      } catch (StoreUnavailableException e) {
+        if (System.nanoTime() - deadline > 0) {
+          throw StartFailure.unreachable("Cassandra", where, "cassandra.nodes", e);
+        }
+        if (isFirst) {
+          LOG.info("waiting for Cassandra at {}: {}", where, StartFailure.root(e));
+        }
+        StartFailure.pause(backoff.next());
+      }
+    }
+  }
+
+  private static RemoteMessageService service() throws StartFailure {
+    Optional<RemoteMessageService> loaded =
+        ServiceLoader.load(RemoteMessageService.class, RemotePlace.class.getClassLoader())
+            .findFirst();
+    return loaded.isPresent() ? loaded.get() : besideServer();
+  }
+
+  /** Its classes are needed for as long as the server runs. */
+  private static RemoteMessageService besideServer() throws StartFailure {
+    Path folder = own().resolveSibling(LIBRARY);
+    URLClassLoader library =
+        new URLClassLoader(
+            "cassandra", jars(folder).toArray(URL[]::new), RemotePlace.class.getClassLoader());
+    return ServiceLoader.load(RemoteMessageService.class, library)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new StartFailure(
+                    "cassandra.nodes is set, but the library for it is not in %s: bring it there, or leave the setting away"
+                        .formatted(folder)));
+  }
+
+  private static List<URL> jars(Path folder) throws StartFailure {
+    List<URL> jars = new ArrayList<>();
+    if (Files.isDirectory(folder)) {
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.jar")) {
+        for (Path jar : files) {
+          jars.add(jar.toUri().toURL());
+        }
+      } catch (IOException e) {
+        throw new StartFailure("the folder %s cannot be read".formatted(folder), e);
+      }
+    }
+    return jars;
+  }
+
+  /** The server's jar, or the folder of its classes. */
+  private static Path own() throws StartFailure {
+    try {
+      return Path.of(RemotePlace.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    } catch (URISyntaxException e) {
+      throw new StartFailure("nobody knows where the server's jar is", e);
+    }
+  }
+}

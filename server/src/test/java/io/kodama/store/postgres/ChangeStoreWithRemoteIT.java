@@ -1,0 +1,27 @@
+package io.kodama.store.postgres;
+
+import io.kodama.store.ChangeStoreContractTest;
+import io.kodama.store.MemoryRemoteMessageStore;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+
+/** What holds of changes holds where plain messages lie in a store of their own. */
+class ChangeStoreWithRemoteIT extends ChangeStoreContractTest {
+
+  private static StoreFixture store;
+
+  @BeforeAll
+  static void open() {
+    store = StoreFixture.withRemote(new MemoryRemoteMessageStore());
+  }
+
+  @AfterAll
+  static void close() {
+    store.close();
+  }
+
+  @Override
+  protected Stores stores() {
+    return store;
+  }
+}

@@ -1,0 +1,114 @@
+package io.kodama.store.postgres;
+
+import io.kodama.message.Message;
+import io.kodama.message.MessageKey;
+import io.kodama.message.RoomId;
+import io.kodama.store.MessagePlace;
+import io.kodama.store.RemoteMessageStore;
+import io.kodama.store.StoreUnavailableException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/** A store of plain messages whose writes can be made to fail, or to arrive late. */
+final class FailingRemoteMessageStore implements RemoteMessageStore {
+
+  private enum Next {
+    WORKS,
+    FAILS_AFTERWARDS,
+    HANGS,
+    IS_HELD
+  }
+
+  private final RemoteMessageStore store;
+  private Next next = Next.WORKS;
+  private Runnable held = () -> {};
+  private int most = Integer.MAX_VALUE;
+
+  FailingRemoteMessageStore(RemoteMessageStore store) {
+    this.store = store;
+  }
+
+  /** The next messages are put, and nobody hears of it. */
+  void failAfterPut() {
+    next = Next.FAILS_AFTERWARDS;
+  }
+
+  /** The next messages are put, and the answer takes for ever. */
+  void hangAfterPut() {
+    next = Next.HANGS;
+  }
+
+  /** The next messages are under way for long. */
+  void holdPut() {
+    next = Next.IS_HELD;
+  }
+
+  void letPutArrive() {
+    held.run();
+  }
+
+  /** Whoever puts more than that at once fails. */
+  void takeAtMost(int messages) {
+    most = messages;
+  }
+
+  @Override
+  public void put(long number, List<Message> messages) {
+    if (messages.size() > most) {
+      throw new StoreUnavailableException("too much at once", new IllegalStateException());
+    }
+    Next now = next;
+    next = Next.WORKS;
+    if (now == Next.IS_HELD) {
+      held = () -> store.put(number, messages);
+    } else {
+      store.put(number, messages);
+    }
+    if (now == Next.HANGS) {
+      hang();
+    }
+    if (now != Next.WORKS) {
+      throw new StoreUnavailableException("no answer", new IllegalStateException());
+    }
+  }
+
+  private static void hang() {
+    try {
+      Thread.sleep(Duration.ofMinutes(10));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public List<Message> run(RoomId room, long fromSeq, long toSeq) {
+    return store.run(room, fromSeq, toSeq);
+  }
+
+  @Override
+  public List<Message> at(Collection<MessagePlace> places) {
+    return store.at(places);
+  }
+
+  @Override
+  public List<Message> find(Collection<MessageKey> keys, Map<RoomId, Long> ends) {
+    return store.find(keys, ends);
+  }
+
+  @Override
+  public void erase(long number, Collection<MessagePlace> places) {
+    store.erase(number, places);
+  }
+
+  @Override
+  public void forget(long number, RoomId room, long end) {
+    store.forget(number, room, end);
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}

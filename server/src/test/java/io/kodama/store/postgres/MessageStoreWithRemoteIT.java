@@ -1,0 +1,22 @@
+package io.kodama.store.postgres;
+
+import static java.util.Objects.requireNonNull;
+
+import io.kodama.store.MemoryRemoteMessageStore;
+import org.junit.jupiter.api.BeforeAll;
+
+/** What holds of messages holds where plain ones lie in a store of their own. */
+class MessageStoreWithRemoteIT extends PostgresMessageStoreIT {
+
+  @BeforeAll
+  static void keepMessagesElsewhere() {
+    store.close();
+    store = StoreFixture.withRemote(new MemoryRemoteMessageStore());
+  }
+
+  @Override
+  protected boolean sweep() {
+    Remote remote = requireNonNull(store.database.remote());
+    return new RemoteSweep(store.database, remote).step();
+  }
+}
