@@ -92,6 +92,7 @@
             <testInclude>io/kodama/LocalhostCertificate.java</testInclude>
             <testInclude>io/kodama/store/*StoreContractTest.java</testInclude>
             <testInclude>io/kodama/store/AnswersContractTest.java</testInclude>
+            <testInclude>io/kodama/store/postgres/RemoteDifferenceIT.java</testInclude>
             <testInclude>io/kodama/store/postgres/StoreFixture.java</testInclude>
             <testInclude>io/kodama/store/MemoryRemoteMessageStore.java</testInclude>
             <testInclude>io/kodama/store/postgres/TestPostgres.java</testInclude>

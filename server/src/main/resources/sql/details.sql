@@ -62,17 +62,18 @@ WHERE excluded.read_seq > excluded.thread_seq
 
 -- name: newest_answers
 -- The newest answers in a thread, but for deleted ones. :except are deleted in this transaction.
-SELECT m.seq, m.user_id, m.accepted_at
+SELECT c.seq, coalesce(m.user_id, c.sent_by), coalesce(m.accepted_at, c.sent_at)
 FROM (
-  SELECT seq FROM message_changes WHERE room_id = :room_id AND thread_seq = :thread_seq AND NOT deleted AND seq <> ALL (:except::bigint[])
+  SELECT seq, sent_by, sent_at FROM message_changes
+  WHERE room_id = :room_id AND thread_seq = :thread_seq AND NOT deleted AND seq <> ALL (:except::bigint[])
   ORDER BY seq DESC LIMIT :limit) c
-CROSS JOIN LATERAL (SELECT seq, user_id, accepted_at FROM messages WHERE room_id = :room_id AND seq = c.seq LIMIT 1) m
-ORDER BY m.seq DESC
+LEFT JOIN LATERAL (SELECT user_id, accepted_at FROM messages WHERE room_id = :room_id AND seq = c.seq LIMIT 1) m ON true
+ORDER BY c.seq DESC
 
 -- name: thread_after
 -- The oldest answers in a thread between two seqs; given an answer, those of its thread. One row without a message when there is
--- none: it says where the room stands.
-SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
+-- none: it says where the room stands. Of a message in the remote store there is only its place.
+SELECT r.room_id, c.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
        {details}, r.last_rev, r.last_seq
 FROM rooms r
 LEFT JOIN LATERAL (
@@ -82,11 +83,11 @@ LEFT JOIN LATERAL (
   WHERE room_id = r.room_id AND thread_seq = coalesce(t.thread_seq, :thread_seq) AND seq > :after AND seq < :before
   ORDER BY seq LIMIT :limit) c ON true
 LEFT JOIN LATERAL (SELECT * FROM messages WHERE room_id = r.room_id AND seq = c.seq LIMIT 1) m ON true
-WHERE r.room_id = :room_id ORDER BY m.seq
+WHERE r.room_id = :room_id ORDER BY c.seq
 
 -- name: thread_before
 -- The newest ones, newest first.
-SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
+SELECT r.room_id, c.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
        {details}, r.last_rev, r.last_seq
 FROM rooms r
 LEFT JOIN LATERAL (
@@ -96,7 +97,7 @@ LEFT JOIN LATERAL (
   WHERE room_id = r.room_id AND thread_seq = coalesce(t.thread_seq, :thread_seq) AND seq > greatest(:after, r.expired_seq) AND seq < :before
   ORDER BY seq DESC LIMIT :limit) c ON true
 LEFT JOIN LATERAL (SELECT * FROM messages WHERE room_id = r.room_id AND seq = c.seq LIMIT 1) m ON true
-WHERE r.room_id = :room_id ORDER BY m.seq DESC
+WHERE r.room_id = :room_id ORDER BY c.seq DESC
 
 -- name: shown_after
 -- The oldest messages between two seqs, but for those that only their thread shows.
@@ -127,10 +128,10 @@ WHERE r.room_id = :room_id ORDER BY m.seq DESC
 -- name: threads_of_user
 -- Threads that a user follows, answered last first, with how many answers are not read. :before_at, :before_room and :before_seq
 -- are those of the last row of the page before, or the highest there are.
-SELECT m.room_id, f.last_at, f.read_seq,
+SELECT f.room_id, f.last_at, f.read_seq,
        (SELECT count(*) FROM message_changes
         WHERE room_id = f.room_id AND thread_seq = f.thread_seq AND seq > f.read_seq AND NOT deleted AND quiet IS NOT TRUE),
-       m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}
+       f.thread_seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}
 FROM (
   SELECT f.room_id, f.thread_seq, f.read_seq, c.replies[3] AS last_at
   FROM thread_followers f
@@ -139,7 +140,7 @@ FROM (
   WHERE f.user_id = :user_id AND f.follows AND (c.replies[3], f.room_id, f.thread_seq) < (:before_at, :before_room, :before_seq)
   ORDER BY last_at DESC, f.room_id DESC, f.thread_seq DESC LIMIT :limit
 ) f
-CROSS JOIN LATERAL (SELECT * FROM messages WHERE room_id = f.room_id AND seq = f.thread_seq LIMIT 1) m
+LEFT JOIN LATERAL (SELECT * FROM messages WHERE room_id = f.room_id AND seq = f.thread_seq LIMIT 1) m ON true
 CROSS JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = f.room_id AND seq = f.thread_seq LIMIT 1) c
 ORDER BY f.last_at DESC, f.room_id DESC, f.thread_seq DESC
 

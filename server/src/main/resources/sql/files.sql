@@ -45,7 +45,10 @@ SELECT count(*) FROM files WHERE file_id = ANY (:file_ids) AND room_id = :room_i
 -- name: files_of_room
 -- Newest message first. :before_seq and :before_file are those of the last one of the page before, or the highest there are.
 SELECT {file}, f.seq, f.user_id, m.accepted_at FROM files f
-CROSS JOIN LATERAL (SELECT accepted_at FROM messages WHERE room_id = f.room_id AND seq = f.seq LIMIT 1) m
+CROSS JOIN LATERAL (
+  SELECT accepted_at FROM messages WHERE room_id = f.room_id AND seq = f.seq
+  UNION ALL
+  SELECT sent_at FROM message_changes WHERE room_id = f.room_id AND seq = f.seq AND sent_at IS NOT NULL LIMIT 1) m
 WHERE f.room_id = :room_id AND f.seq IS NOT NULL AND (f.seq, f.file_id) < (:before_seq, :before_file)
 ORDER BY f.seq DESC, f.file_id DESC LIMIT :limit
 

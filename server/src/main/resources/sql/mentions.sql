@@ -3,7 +3,7 @@
 -- name: mentions_of_user
 -- Messages that name a user or everybody but their writer, in the user's rooms, newest first. What named everybody before the user
 -- came named others. :before is the id of the last message of the page before, or the highest there is.
-SELECT m.room_id, n.message_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}
+SELECT n.room_id, n.message_id, n.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}
 FROM (
   (SELECT n.room_id, n.seq, n.message_id
    FROM mentions n JOIN room_members p ON p.room_id = n.room_id AND p.user_id = n.user_id AND p.left_at IS NULL
@@ -17,6 +17,6 @@ FROM (
      ORDER BY n.message_id DESC LIMIT :limit) a
    WHERE p.user_id = :user_id AND p.left_at IS NULL ORDER BY a.message_id DESC LIMIT :limit)
   ORDER BY message_id DESC LIMIT :limit) n
-CROSS JOIN LATERAL (SELECT * FROM messages WHERE room_id = n.room_id AND seq = n.seq LIMIT 1) m
+LEFT JOIN LATERAL (SELECT * FROM messages WHERE room_id = n.room_id AND seq = n.seq LIMIT 1) m ON true
 LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = n.room_id AND seq = n.seq LIMIT 1) c ON true
 ORDER BY n.message_id DESC

@@ -83,7 +83,7 @@ SELECT room_id, last_seq, last_rev FROM rooms WHERE room_id = ANY (:room_ids)
 
 -- name: next_deleted_room
 -- A deleted room that no other server is at work on. Where messages lie elsewhere too, those who know that store remove them all.
-SELECT room_id FROM deleted_rooms WHERE NOT EXISTS (SELECT FROM installation WHERE key = 'plain.used' AND value <> 'ended')
+SELECT room_id FROM deleted_rooms WHERE NOT EXISTS (SELECT FROM installation WHERE key = 'remote.used' AND value <> 'ended')
 ORDER BY deleted_at LIMIT 1 FOR UPDATE SKIP LOCKED
 
 -- name: delete_some_messages

@@ -1,38 +1,25 @@
--- Plain messages that lie in a store of their own, and their way in and out.
+-- Messages that lie in the remote store: appending, reading, and removing them there. Their ways in and out are in remote_moves.sql.
 
 -- name: begin_epoch
 -- Numbers grow with it whatever a crash or a backup took back. Milliseconds since 2026: many sessions that begin at once are not far
 -- ahead of the clock then, and numbers stay behind microseconds since 1970, which some stores want.
-INSERT INTO installation (key, value) VALUES ('plain.epoch', floor(extract(epoch FROM now()) * 1000 - 1767225600000)::bigint::text)
+INSERT INTO installation (key, value) VALUES ('remote.epoch', floor(extract(epoch FROM now()) * 1000 - 1767225600000)::bigint::text)
 ON CONFLICT (key) DO UPDATE SET value = greatest(installation.value::bigint + 1, excluded.value::bigint)::text
 
 -- name: note_use
 -- From now on some messages lie elsewhere: who does not know that store leaves them alone. Unless they are, or were, brought back
 -- ('back', 'ended'): then a server that was not told goes on without that store, until its use begins anew.
-INSERT INTO installation (key, value) VALUES ('plain.used', 'true') ON CONFLICT DO NOTHING
+INSERT INTO installation (key, value) VALUES ('remote.used', 'true') ON CONFLICT DO NOTHING
 
 -- name: is_used
-SELECT EXISTS (SELECT FROM installation WHERE key = 'plain.used' AND value <> 'ended')
-
--- name: begin_use
-INSERT INTO installation (key, value) VALUES ('plain.used', 'true') ON CONFLICT (key) DO UPDATE SET value = excluded.value
-
--- name: begin_return
-UPDATE installation SET value = 'back' WHERE key = 'plain.used' AND value = 'true'
-
--- name: newest_transaction
-SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint
-
--- name: are_all_over
--- Whether no transaction before that one still runs. Those that wrote nothing do not count.
-SELECT pg_snapshot_xmin(pg_current_snapshot())::text::bigint >= :transaction
+SELECT EXISTS (SELECT FROM installation WHERE key = 'remote.used' AND value <> 'ended')
 
 -- name: write_number
-SELECT next_plain_write()
+SELECT next_remote_write()
 
 -- name: append_number
 -- With whether new messages go to the other store. After the locks: whoever has these is waited for when that ends.
-SELECT next_plain_write(), EXISTS (SELECT FROM installation WHERE key = 'plain.used' AND value = 'true')
+SELECT next_remote_write(), EXISTS (SELECT FROM installation WHERE key = 'remote.used' AND value = 'true')
 
 -- name: parts_of_rooms
 -- What lies here of parts of rooms. A part is so many places after one seq and up to another: the first ones, or the last ones, which
@@ -52,6 +39,23 @@ LEFT JOIN LATERAL (
 LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = d.room_id AND seq = m.seq LIMIT 1) c ON true
 ORDER BY d.number, m.seq
 
+-- name: reactions_here
+-- To those of some messages that are here; one row without a reaction for a message that has none.
+SELECT d.room_id, d.seq, r.user_id, r.reaction, r.rev, r.is_on FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)
+CROSS JOIN LATERAL (SELECT FROM messages WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) m
+LEFT JOIN LATERAL (
+  SELECT * FROM reactions WHERE room_id = d.room_id AND seq = d.seq AND user_id BETWEEN :from_user AND :to_user
+    AND rev + 0 > :after_rev AND rev + 0 <= :to_rev OFFSET 0) r ON true
+
+-- name: remote_revs
+SELECT room_id, remote_rev FROM rooms WHERE room_id = ANY (:room_ids)
+
+-- name: changes_here
+-- One row without a change when there is none: it says where the room stands.
+SELECT c.rev, c.seq, r.last_seq, r.last_rev, r.remote_rev FROM rooms r
+LEFT JOIN message_changes c ON c.room_id = r.room_id AND c.rev > :after_rev AND c.rev <= :to_rev
+WHERE r.room_id = :room_id
+
 -- name: draft_states
 -- In the order of the drafts, which is that of their messages: where the room of each ends, the message that it is already if that
 -- lies here, and whether its sender may send it. LIMIT: as in append_messages.
@@ -66,18 +70,6 @@ LEFT JOIN LATERAL (
   WHERE room_id = d.room_id AND user_id = d.user_id LIMIT 1) m ON true
 ORDER BY d.place
 
--- name: store_rows
--- Messages that are to lie here from the start. Their places may hold there what came to no commit.
-WITH d AS (
-  SELECT * FROM unnest(:room_ids::bigint[], :seqs::bigint[], :message_ids::bigint[], :user_ids::bigint[], :client_ids::uuid[],
-                       :types::text[], :contents::text[], :accepted::timestamptz[])
-    AS d (room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at)
-), erased AS (
-  INSERT INTO plain_erasures (room_id, seq, number) SELECT room_id, seq, :number::bigint FROM d
-  ON CONFLICT (room_id, seq) DO UPDATE SET number = excluded.number
-)
-INSERT INTO messages (room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at) SELECT * FROM d
-
 -- name: advance_rooms
 -- Ends rooms after their new messages; the first of these is the oldest that is left where all before it expired.
 UPDATE rooms r SET last_seq = d.seq, last_message_at = d.newest_at,
@@ -88,32 +80,7 @@ WHERE r.room_id = d.room_id
 
 -- name: ends_of_rooms
 -- The last place of each, and a number for writes to it. The rooms are locked.
-SELECT room_id, last_seq, next_plain_write() FROM rooms WHERE room_id = ANY (:room_ids)
-
--- name: keep_rows
--- Has messages that lie here stay here, and answers which do.
-WITH here AS (
-  SELECT m.room_id, m.seq FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)
-  CROSS JOIN LATERAL (SELECT room_id, seq FROM messages WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) m
-), kept AS (
-  INSERT INTO message_changes (room_id, seq) SELECT room_id, seq FROM here ON CONFLICT DO NOTHING
-)
-SELECT room_id, seq FROM here
-
--- name: bring_in
--- Messages that lay elsewhere, and with which something is about to happen.
-WITH d AS (
-  SELECT * FROM unnest(:room_ids::bigint[], :seqs::bigint[], :message_ids::bigint[], :user_ids::bigint[], :client_ids::uuid[],
-                       :types::text[], :contents::text[], :accepted::timestamptz[], :numbers::bigint[])
-    AS d (room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at, number)
-), brought AS (
-  INSERT INTO messages (room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at)
-  SELECT room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at FROM d ON CONFLICT (room_id, seq) DO NOTHING
-), kept AS (
-  INSERT INTO message_changes (room_id, seq) SELECT room_id, seq FROM d ON CONFLICT DO NOTHING
-)
-INSERT INTO plain_erasures (room_id, seq, number) SELECT room_id, seq, number FROM d
-ON CONFLICT (room_id, seq) DO UPDATE SET number = excluded.number
+SELECT room_id, last_seq, next_remote_write() FROM rooms WHERE room_id = ANY (:room_ids)
 
 -- name: unread_rooms
 -- As in unread_of_users: where people have something to read that they want to hear of, and since when it is news.
@@ -149,13 +116,26 @@ WHERE r.room_id = :room_id
 -- name: note_oldest
 UPDATE rooms SET oldest_at = :oldest_at WHERE room_id = :room_id AND oldest_at IS DISTINCT FROM :oldest_at
 
+-- name: left_announcements
+-- Rooms in which a move was announced some time ago, and has not happened.
+SELECT DISTINCT room_id FROM remote_erasures WHERE number IS NULL AND since < now() - interval '5 seconds' LIMIT :limit
+
+-- name: number_announcements
+-- Those of messages that are still here become erasures. The rooms are locked.
+WITH void AS (
+  DELETE FROM remote_erasures e WHERE e.room_id = ANY (:room_ids) AND e.number IS NULL
+    AND NOT EXISTS (SELECT FROM messages m WHERE m.room_id = e.room_id AND m.seq = e.seq))
+UPDATE remote_erasures e SET number = (SELECT next_remote_write()) WHERE e.room_id = ANY (:room_ids) AND e.number IS NULL
+  AND EXISTS (SELECT FROM messages m WHERE m.room_id = e.room_id AND m.seq = e.seq)
+
 -- name: take_erasures
-DELETE FROM plain_erasures WHERE (room_id, seq) IN (SELECT room_id, seq FROM plain_erasures LIMIT :limit FOR UPDATE SKIP LOCKED)
+DELETE FROM remote_erasures WHERE (room_id, seq) IN (
+  SELECT room_id, seq FROM remote_erasures WHERE number IS NOT NULL LIMIT :limit FOR UPDATE SKIP LOCKED)
 RETURNING room_id, seq, number
 
 -- name: next_deleted_room
 -- One that no other server is at work on.
-SELECT room_id, coalesce(last_seq, 0), held_seq, EXISTS (SELECT FROM legal_holds WHERE released_at IS NULL)
+SELECT room_id, coalesce(last_seq, 0), coalesce(last_rev, 0), held_seq, EXISTS (SELECT FROM legal_holds WHERE released_at IS NULL)
 FROM deleted_rooms ORDER BY deleted_at LIMIT 1 FOR UPDATE SKIP LOCKED
 
 -- name: hold_removed
@@ -166,7 +146,8 @@ SELECT room_id, seq, message_id, user_id, message_type, content, accepted_at
 FROM unnest(:room_ids::bigint[], :seqs::bigint[], :message_ids::bigint[], :user_ids::bigint[], :client_ids::uuid[],
             :types::text[], :contents::text[], :accepted::timestamptz[])
   AS d (room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at)
-WHERE is_held(room_id, user_id) AND NOT EXISTS (SELECT FROM messages m WHERE m.room_id = d.room_id AND m.seq = d.seq)
+WHERE message_type <> 'deleted' AND is_held(room_id, user_id)
+  AND NOT EXISTS (SELECT FROM messages m WHERE m.room_id = d.room_id AND m.seq = d.seq)
 
 -- name: forget_imported
 -- What else is kept of messages of a deleted room, and went with the others by triggers.
@@ -176,57 +157,8 @@ DELETE FROM imported_messages WHERE room_id = :room_id AND client_id IN (
 -- name: forget_followers
 DELETE FROM thread_followers WHERE room_id = :room_id
 
--- name: next_row
-SELECT room_id, seq FROM messages WHERE (room_id, seq) > (:room_id, :seq) ORDER BY room_id, seq LIMIT 1
+-- name: forget_details
+DELETE FROM message_changes WHERE room_id = :room_id AND seq IN (SELECT seq FROM message_changes WHERE room_id = :room_id LIMIT :limit)
 
--- name: forget_erasures
--- Of places to which messages are about to move. Waits for whoever is just erasing them.
-DELETE FROM plain_erasures WHERE room_id = :room_id AND seq = ANY (:seqs)
-
--- name: list_erasures
-INSERT INTO plain_erasures (room_id, seq, number) SELECT :room_id::bigint, seq, :number::bigint FROM unnest(:seqs::bigint[]) AS d (seq)
-
--- name: take_off_list
--- Answers which places were still on it.
-DELETE FROM plain_erasures WHERE room_id = :room_id AND seq = ANY (:seqs) AND number = :number RETURNING seq
-
--- name: rows_to_move
--- To the millisecond: that store keeps no more, and nobody is told more.
-SELECT room_id, seq, message_id, user_id, client_id, message_type, content, date_trunc('milliseconds', accepted_at) FROM plain_rows
-WHERE room_id = :room_id AND seq BETWEEN :from_seq AND :to_seq ORDER BY seq
-
--- name: begin_move
--- Until the transaction ends, triggers know that what goes here is not gone.
-SELECT set_config('kodama.moving', 'on', true)
-
--- name: delete_moved
-WITH oldest AS (
-  UPDATE rooms r SET oldest_at = m.accepted_at FROM messages m
-  WHERE r.room_id = :room_id AND m.room_id = r.room_id AND m.seq = r.expired_seq + 1 AND m.seq = ANY (:seqs))
-DELETE FROM messages WHERE room_id = :room_id AND seq = ANY (:seqs)
-
--- name: next_place
--- Of any message, wherever it lies, and where its room ends.
-SELECT room_id, CASE WHEN room_id = :room_id THEN :seq::bigint ELSE 0 END + 1, last_seq FROM rooms
-WHERE room_id >= :room_id AND last_seq > CASE WHEN room_id = :room_id THEN :seq::bigint ELSE 0 END ORDER BY room_id LIMIT 1
-
--- name: seqs_here
-SELECT seq FROM messages WHERE room_id = :room_id AND seq BETWEEN :from_seq AND :to_seq
-
--- name: beginning_of_room
-SELECT least(oldest_at, created_at) FROM rooms WHERE room_id = :room_id
-
--- name: left_here
--- How many messages could move there; about as many when they are many.
-SELECT CASE WHEN reltuples < 100000 THEN (SELECT count(*) FROM plain_rows)
-  ELSE greatest(0, reltuples - (SELECT reltuples FROM pg_class WHERE oid = 'message_changes'::regclass))::bigint END
-FROM pg_class WHERE oid = 'messages'::regclass
-
--- name: left_there
--- The same of those that lie there.
-SELECT greatest(0, (SELECT coalesce(sum(last_seq), 0) FROM rooms) - CASE WHEN reltuples < 100000
-    THEN (SELECT count(*) FROM messages m WHERE EXISTS (SELECT FROM rooms r WHERE r.room_id = m.room_id)) ELSE reltuples::bigint END)::bigint
-FROM pg_class WHERE oid = 'messages'::regclass
-
--- name: end_use
-UPDATE installation SET value = 'ended' WHERE key = 'plain.used'
+-- name: forget_mentions
+DELETE FROM mentions WHERE room_id = :room_id AND seq IN (SELECT seq FROM mentions WHERE room_id = :room_id LIMIT :limit)

@@ -172,8 +172,8 @@ RETURNING user_id
 
 -- name: delete_room
 -- Gone for everyone at commit; what is left is a note whose messages are to be removed.
-WITH gone AS (DELETE FROM rooms WHERE room_id = :room_id RETURNING room_id, name, last_seq),
-  noted AS (INSERT INTO deleted_rooms (room_id, last_seq) SELECT room_id, last_seq FROM gone)
+WITH gone AS (DELETE FROM rooms WHERE room_id = :room_id RETURNING room_id, name, last_seq, last_rev),
+  noted AS (INSERT INTO deleted_rooms (room_id, last_seq, last_rev) SELECT room_id, last_seq, last_rev FROM gone)
 SELECT room_id, name FROM gone
 
 -- name: delete_cursors

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves the plain messages of an installation between PostgreSQL and Cassandra, while its servers
- * run or not, and compares afterwards. What is moved stays, whenever it ends.
+ * Moves the messages of an installation between PostgreSQL and Cassandra, while its servers run or
+ * not, and compares afterwards. What is moved stays, whenever it ends.
  */
 public final class HistoryMove {
 

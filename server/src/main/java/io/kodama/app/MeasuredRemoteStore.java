@@ -3,8 +3,10 @@ package io.kodama.app;
 import io.kodama.message.Message;
 import io.kodama.message.MessageKey;
 import io.kodama.message.RoomId;
+import io.kodama.store.GivenReaction;
 import io.kodama.store.MessagePlace;
 import io.kodama.store.RemoteMessageStore;
+import io.kodama.store.RoomHead;
 import io.kodama.store.StoreUnavailableException;
 import io.kodama.telemetry.Metrics;
 import io.kodama.telemetry.Metrics.AskedRemote;
@@ -14,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** A store of plain messages whose answers are counted and timed. */
+/** A remote store whose answers are counted and timed. */
 record MeasuredRemoteStore(RemoteMessageStore store, Metrics metrics)
     implements RemoteMessageStore {
 
@@ -40,8 +42,9 @@ record MeasuredRemoteStore(RemoteMessageStore store, Metrics metrics)
   }
 
   @Override
-  public void put(long number, List<Message> messages) {
-    written(() -> store.put(number, messages));
+  public void put(
+      long number, List<Message> messages, Map<MessagePlace, List<GivenReaction>> reactions) {
+    written(() -> store.put(number, messages, reactions));
   }
 
   @Override
@@ -55,6 +58,16 @@ record MeasuredRemoteStore(RemoteMessageStore store, Metrics metrics)
   }
 
   @Override
+  public Map<MessagePlace, List<GivenReaction>> reactions(Collection<MessagePlace> places) {
+    return measured(AskedRemote.READ, () -> store.reactions(places));
+  }
+
+  @Override
+  public List<Changed> changes(RoomId room, long afterRev, long toRev) {
+    return measured(AskedRemote.READ, () -> store.changes(room, afterRev, toRev));
+  }
+
+  @Override
   public List<Message> find(Collection<MessageKey> keys, Map<RoomId, Long> ends) {
     return measured(AskedRemote.FIND, () -> store.find(keys, ends));
   }
@@ -65,7 +78,7 @@ record MeasuredRemoteStore(RemoteMessageStore store, Metrics metrics)
   }
 
   @Override
-  public void forget(long number, RoomId room, long end) {
+  public void forget(long number, RoomId room, RoomHead end) {
     written(() -> store.forget(number, room, end));
   }
 

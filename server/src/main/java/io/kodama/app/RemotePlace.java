@@ -24,9 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reaches the store of plain messages. Its library lies in the folder {@code cassandra} beside the
- * server's jar, and is loaded here and by nobody else: a server that is told of no such store does
- * without.
+ * Reaches the remote store. Its library lies in the folder {@code cassandra} beside the server's
+ * jar, and is loaded here and by nobody else: a server that is told of no such store does without.
  */
 final class RemotePlace {
 
@@ -54,7 +53,8 @@ final class RemotePlace {
     }
     CassandraConfig cassandra = config.cassandra().get();
     RemoteMessageService.Reached reached = reach(cassandra, patience);
-    stores.keepMessagesIn(new MeasuredRemoteStore(reached, metrics), cassandra.takesNew());
+    stores.keepMessagesIn(
+        new MeasuredRemoteStore(reached, metrics), cassandra.takesNew(), cassandra.stay());
     return Optional.of(reached);
   }
 

@@ -231,13 +231,12 @@ public record Stores(
   }
 
   /**
-   * Has plain messages lie in a store of their own, which is closed with these. To be said right
-   * after opening.
+   * Has messages lie in a remote store, which is closed with these. To be said right after opening.
    *
    * @param takesNew whether new messages go there; otherwise what lies there is only read
    */
-  void keepMessagesIn(RemoteMessageStore store, boolean takesNew) {
-    database.keepMessagesIn(store, takesNew);
+  void keepMessagesIn(RemoteMessageStore store, boolean takesNew, Duration stay) {
+    database.keepMessagesIn(store, takesNew, stay);
   }
 
   /** Whether some messages may lie in such a store, so that there has to be one. */
@@ -245,7 +244,7 @@ public record Stores(
     return database.needsRemoteStore();
   }
 
-  /** For stores that were told where plain messages lie. */
+  /** For stores that were told where messages lie. */
   RemoteMoves remoteMoves() {
     return new PostgresRemoteMoves(database);
   }

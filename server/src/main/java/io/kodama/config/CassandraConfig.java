@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A Cassandra, or what speaks as one, that keeps the plain messages.
+ * A Cassandra, or what speaks as one, that keeps the messages.
  *
  * @param nodes some of its nodes, {@code host:port}; they name the others
  * @param datacenter the one to use; empty for that of the nodes
@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param copies how many each data centre keeps, for a keyspace that is yet to be made; empty for
  *     the usual number in the one that is used
  * @param takesNew whether new messages go there; otherwise it is only read
+ * @param stay how long a message is in PostgreSQL that was changed, or is more than its text
  * @param timeout how long a call may take with everything that is tried again
  */
 public record CassandraConfig(
@@ -29,6 +30,7 @@ public record CassandraConfig(
     String authority,
     Map<String, Integer> copies,
     boolean takesNew,
+    Duration stay,
     Duration timeout) {
 
   /** The setting that names who vouches for the nodes. */

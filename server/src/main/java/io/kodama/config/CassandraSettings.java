@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** A store for the plain messages of a cluster that outgrow its PostgreSQL. */
+/** A store for the messages of a cluster that outgrow its PostgreSQL. */
 final class CassandraSettings {
 
   static final Section SECTION = new Section();
@@ -27,7 +27,7 @@ final class CassandraSettings {
           "cassandra.nodes",
           "",
           nodes(),
-          "Some nodes of a Cassandra 4.1 or newer, or a ScyllaDB, that keeps the text of most"
+          "Some nodes of a Cassandra 4.1 or newer, or a ScyllaDB, that keeps the"
               + " messages: host:port, separated by commas. Without one PostgreSQL keeps everything.");
   static final Setting<Optional<String>> DATACENTER =
       SECTION.add(
@@ -72,6 +72,13 @@ final class CassandraSettings {
           flag(),
           "With false new messages stay in PostgreSQL and those in Cassandra are only read, so that"
               + " `kodama history move` can bring them back.");
+  static final Setting<Duration> MOVE_AFTER =
+      SECTION.add(
+          "cassandra.move-after",
+          "1m",
+          duration("1s", "30d"),
+          "How long a message stays in PostgreSQL that was changed or answered, or is more than its"
+              + " text. Then it moves to Cassandra, until something happens to it again.");
   static final Setting<Duration> TIMEOUT =
       SECTION.add(
           "cassandra.timeout",
@@ -136,6 +143,7 @@ final class CassandraSettings {
                 v.get(TLS_AUTHORITY),
                 v.get(REPLICATION),
                 v.get(TAKES_NEW),
+                v.get(MOVE_AFTER),
                 v.get(TIMEOUT)));
   }
 }

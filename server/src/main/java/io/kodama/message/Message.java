@@ -66,6 +66,15 @@ public record Message(
         Revision.NONE);
   }
 
+  /** Whether it is no more than its text, and nothing has happened to it. */
+  public boolean isPlain() {
+    return placement.isPlain()
+        && mentions.isEmpty()
+        && files.isEmpty()
+        && buttons.isEmpty()
+        && revision.equals(Revision.NONE);
+  }
+
   public boolean isDeleted() {
     return messageType.equals(DELETED_TYPE);
   }

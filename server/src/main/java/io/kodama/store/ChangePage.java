@@ -11,4 +11,17 @@ import java.util.List;
  * @param lastRev where the room stood
  * @param hasMore whether there are more
  */
-public record ChangePage(List<Message> messages, long rev, long lastRev, boolean hasMore) {}
+public record ChangePage(List<Message> messages, long rev, long lastRev, boolean hasMore) {
+
+  /**
+   * The first of some messages.
+   *
+   * @param changed ascending by {@code rev}: all there are, or more than the limit
+   */
+  public static ChangePage first(List<Message> changed, int limit, long lastRev) {
+    boolean hasMore = changed.size() > limit;
+    List<Message> page = hasMore ? changed.subList(0, limit) : changed;
+    return new ChangePage(
+        page, hasMore ? page.getLast().revision().rev() : lastRev, lastRev, hasMore);
+  }
+}

@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves plain messages between the database and the store that may keep them, while people chat. A
+ * Moves messages between the database and the store that may keep them, while people chat. A
  * message is always in one of both, and read wherever it is.
  *
  * <p>Each step moves some messages of one room, holds it up for a moment, and is done once it

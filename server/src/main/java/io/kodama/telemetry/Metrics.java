@@ -66,7 +66,7 @@ public final class Metrics implements AutoCloseable {
     BUSY
   }
 
-  /** What a store of plain messages was asked. */
+  /** What the remote store was asked. */
   public enum AskedRemote {
     WRITE,
     READ,
@@ -254,10 +254,10 @@ public final class Metrics implements AutoCloseable {
     }
   }
 
-  /** One question to the store of plain messages, with what had to be asked again. */
+  /** One question to the remote store, with what had to be asked again. */
   public void asked(AskedRemote question, Duration time) {
-    Timer.builder("kodama.plain.store")
-        .description("Questions to the store of plain messages")
+    Timer.builder("kodama.remote.store")
+        .description("Questions to the remote store")
         .tags(Tags.of("question", word(question)))
         .register(registry)
         .record(time);

@@ -4,6 +4,7 @@ import io.kodama.message.Message;
 import io.kodama.message.MessageKey;
 import io.kodama.message.RoomId;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Plain messages in memory, for tests. Thread-safe. */
+/** Messages in memory, for tests. Thread-safe. */
 public final class MemoryRemoteMessageStore implements RemoteMessageStore {
 
   /**
@@ -23,7 +24,7 @@ public final class MemoryRemoteMessageStore implements RemoteMessageStore {
    *
    * @param message null: it was erased
    */
-  private record Written(long number, @Nullable Message message) {
+  private record Written(long number, @Nullable Message message, List<GivenReaction> reactions) {
 
     static Written later(Written one, Written other) {
       return other.number >= one.number ? other : one;
@@ -31,6 +32,7 @@ public final class MemoryRemoteMessageStore implements RemoteMessageStore {
   }
 
   private final Map<RoomId, NavigableMap<Long, Written>> rooms = new ConcurrentHashMap<>();
+  private final Map<RoomId, NavigableMap<Long, Long>> changes = new ConcurrentHashMap<>();
   private final Map<RoomId, Long> forgotten = new ConcurrentHashMap<>();
 
   private void write(MessagePlace place, Written written) {
@@ -48,8 +50,38 @@ public final class MemoryRemoteMessageStore implements RemoteMessageStore {
   }
 
   @Override
-  public void put(long number, List<Message> messages) {
-    messages.forEach(message -> write(MessagePlace.of(message), new Written(number, message)));
+  public void put(
+      long number, List<Message> messages, Map<MessagePlace, List<GivenReaction>> reactions) {
+    for (Message message : messages) {
+      MessagePlace place = MessagePlace.of(message);
+      write(place, new Written(number, message, reactions.getOrDefault(place, List.of())));
+      if (message.revision().rev() > 0) {
+        changes(place.roomId()).put(message.revision().rev(), place.seq());
+      }
+    }
+  }
+
+  private NavigableMap<Long, Long> changes(RoomId room) {
+    return changes.computeIfAbsent(room, _ -> new ConcurrentSkipListMap<>());
+  }
+
+  @Override
+  public List<Changed> changes(RoomId room, long afterRev, long toRev) {
+    return changes(room).subMap(afterRev, false, toRev, true).entrySet().stream()
+        .map(entry -> new Changed(entry.getKey(), entry.getValue()))
+        .toList();
+  }
+
+  @Override
+  public Map<MessagePlace, List<GivenReaction>> reactions(Collection<MessagePlace> places) {
+    Map<MessagePlace, List<GivenReaction>> found = new HashMap<>();
+    for (MessagePlace place : places) {
+      Written written = room(place.roomId()).get(place.seq());
+      if (written != null && written.message() != null) {
+        found.put(place, written.reactions());
+      }
+    }
+    return found;
   }
 
   @Override
@@ -77,11 +109,12 @@ public final class MemoryRemoteMessageStore implements RemoteMessageStore {
 
   @Override
   public void erase(long number, Collection<MessagePlace> places) {
-    places.forEach(place -> write(place, new Written(number, null)));
+    places.forEach(place -> write(place, new Written(number, null, List.of())));
   }
 
   @Override
-  public void forget(long number, RoomId room, long end) {
+  public void forget(long number, RoomId room, RoomHead end) {
+    changes(room).clear();
     forgotten.merge(room, number, Math::max);
     room(room).values().removeIf(written -> written.number() <= number);
   }

@@ -2,11 +2,20 @@ package io.kodama.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.message.Attachment;
+import io.kodama.message.Button;
+import io.kodama.message.FileId;
+import io.kodama.message.Mention;
 import io.kodama.message.Message;
 import io.kodama.message.MessageId;
 import io.kodama.message.MessageKey;
+import io.kodama.message.Placement;
+import io.kodama.message.Reaction;
+import io.kodama.message.Replies;
+import io.kodama.message.Revision;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
+import io.kodama.store.RemoteMessageStore.Changed;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,7 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** What every store of plain messages promises, one rule a test. */
+/** What every remote store promises, one rule a test. */
 public abstract class RemoteMessageStoreContractTest {
 
   private static final Instant NOW = Instant.parse("2026-05-01T12:00:00.123Z");
@@ -26,6 +35,10 @@ public abstract class RemoteMessageStoreContractTest {
 
   private static final UserId ANN = new UserId(1);
   private static final UserId BOB = new UserId(2);
+
+  /** Who reacted to {@link #withEverything}. */
+  public static final List<GivenReaction> GIVEN =
+      List.of(new GivenReaction(BOB, "👍", 8, true), new GivenReaction(ANN, "承知", 9, false));
 
   private final RoomId room = new RoomId(IDS.incrementAndGet());
   private final RoomId other = new RoomId(IDS.incrementAndGet());
@@ -50,6 +63,85 @@ public abstract class RemoteMessageStoreContractTest {
 
   private static List<Message> messages(RoomId room, long from, long to) {
     return LongStream.rangeClosed(from, to).mapToObj(seq -> message(room, seq, "m" + seq)).toList();
+  }
+
+  /** With all that a message can have besides its text. */
+  public static Message withEverything(Message text, long rev) {
+    return text.with(
+            new Placement(1L, 2L, true, true),
+            List.of(new Mention(0, 4, BOB), new Mention(5, 9, null)))
+        .with(
+            List.of(
+                new Attachment(
+                    new FileId(7),
+                    "木 \"1\".png",
+                    "image/png",
+                    900,
+                    new Attachment.Shape(40, 30),
+                    null,
+                    List.of(160, 480)),
+                new Attachment(new FileId(8), "a.ogg", "audio/ogg", 5, null, 1_500L, List.of())))
+        .withButtons(
+            List.of(new Button("ok", "了解", Button.Style.PRIMARY), new Button("no", "No", null)))
+        .with(
+            new Revision(
+                rev,
+                NOW.plusNanos(456_000),
+                NOW.plusSeconds(1),
+                List.of(new Reaction("👍", 1, List.of(BOB))),
+                new Replies(4, 11, NOW, List.of(BOB, ANN))));
+  }
+
+  @Test
+  void shouldKeepAMessageWithAllThatHappenedToIt() {
+    Message whole = withEverything(message(room, 3, "@bob @all"), 9);
+    Message plain = message(room, 4, "plain");
+    MessagePlace place = MessagePlace.of(whole);
+
+    store().put(1, List.of(whole, plain), Map.of(place, GIVEN));
+
+    assertThat(all()).containsExactly(whole, plain);
+    assertThat(store().reactions(List.of(place, MessagePlace.of(plain), new MessagePlace(room, 5))))
+        .isEqualTo(Map.of(place, GIVEN, MessagePlace.of(plain), List.of()));
+  }
+
+  @Test
+  void shouldLeaveNothingOfAnEarlierMessageInItsPlace() {
+    MessagePlace place = new MessagePlace(room, 3);
+    store()
+        .put(
+            1,
+            List.of(withEverything(message(room, 3, "before a backup came back"), 9)),
+            Map.of(place, GIVEN));
+    Message plain = message(room, 3, "plain");
+
+    store().put(2, List.of(plain));
+    assertThat(all()).containsExactly(plain);
+    assertThat(store().reactions(List.of(place))).isEqualTo(Map.of(place, List.of()));
+
+    store().erase(3, List.of(place));
+    assertThat(store().reactions(List.of(place))).isEmpty();
+  }
+
+  @Test
+  void shouldSayWhichMessageHadWhichRevUntilTheRoomIsForgotten() {
+    Message first = message(room, 1, "a");
+    store()
+        .put(
+            1,
+            List.of(
+                first.withRev(10_001),
+                message(room, 2, "b").withRev(10_000),
+                message(room, 3, "c")));
+    store().put(2, List.of(first.withRev(30_002), message(other, 1, "d").withRev(10_002)));
+
+    assertThat(store().changes(room, 0, 30_002))
+        .containsExactly(new Changed(10_000, 2), new Changed(10_001, 1), new Changed(30_002, 1));
+    assertThat(store().changes(room, 10_000, 30_001)).containsExactly(new Changed(10_001, 1));
+    assertThat(store().changes(room, 10_000, 10_000)).isEmpty();
+
+    store().forget(3, room, new RoomHead(3, 30_002));
+    assertThat(store().changes(room, 0, 30_002)).isEmpty();
   }
 
   private List<Message> all() {
@@ -233,8 +325,8 @@ public abstract class RemoteMessageStoreContractTest {
     store().put(1, messages);
     store().put(2, others);
 
-    store().forget(3, room, 20);
-    store().forget(3, room, 20);
+    store().forget(3, room, new RoomHead(20, 0));
+    store().forget(3, room, new RoomHead(20, 0));
     store().put(2, messages.subList(0, 3));
 
     assertThat(store().run(room, 1, 20)).isEmpty();

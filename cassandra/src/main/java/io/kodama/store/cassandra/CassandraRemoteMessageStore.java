@@ -4,20 +4,26 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.summingInt;
 import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toMap;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import io.kodama.message.Message;
 import io.kodama.message.MessageKey;
 import io.kodama.message.RoomId;
+import io.kodama.store.GivenReaction;
 import io.kodama.store.MessagePlace;
 import io.kodama.store.RemoteMessageService;
+import io.kodama.store.RoomHead;
 import io.kodama.store.cassandra.Partitions.Part;
+import io.kodama.store.cassandra.Partitions.Revs;
 import io.kodama.store.cassandra.Partitions.Span;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +32,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Plain messages in two tables of a keyspace, which {@code cql/messages.cql} describes. */
+/** Messages in three tables of a keyspace, which {@code cql/messages.cql} describes. */
 final class CassandraRemoteMessageStore implements RemoteMessageService.Reached {
 
   /** Of values that a statement names: ScyllaDB takes no more by default. */
@@ -53,7 +59,8 @@ final class CassandraRemoteMessageStore implements RemoteMessageService.Reached 
   }
 
   @Override
-  public void put(long number, List<Message> messages) {
+  public void put(
+      long number, List<Message> messages, Map<MessagePlace, List<GivenReaction>> reactions) {
     Batches<Object> writes = new Batches<>();
     Map<RoomId, Integer> sizes =
         messages.stream()
@@ -62,18 +69,23 @@ final class CassandraRemoteMessageStore implements RemoteMessageService.Reached 
       MessagePlace place = MessagePlace.of(message);
       RoomId room = message.roomId();
       boolean isLittle = Objects.requireNonNull(sizes.get(room)) <= LITTLE;
+      String details = Details.write(message, reactions.getOrDefault(place, List.of()));
       writes.add(
           isLittle ? room : Part.of(place),
-          statements.putMessage(number, message),
-          message.content().length());
+          statements.putMessage(number, message, details),
+          message.content().length() + details.length());
       writes.add(isLittle ? room : Span.of(place), statements.putClientId(number, message), 0);
+      if (message.revision().rev() > 0) {
+        writes.add(Revs.of(message), statements.putChange(number, message), 0);
+      }
     }
     requests.all(writes.statements());
   }
 
-  /** In bytes, of all that is written for it, about. */
+  /** In bytes, of all that is written for it, about; one with details counts as much. */
   private static int size(Message message) {
-    return SIZE_WITHOUT_TEXT + message.content().getBytes(StandardCharsets.UTF_8).length;
+    return SIZE_WITHOUT_TEXT
+        + (message.isPlain() ? message.content().getBytes(StandardCharsets.UTF_8).length : LITTLE);
   }
 
   @Override
@@ -88,14 +100,44 @@ final class CassandraRemoteMessageStore implements RemoteMessageService.Reached 
 
   @Override
   public List<Message> at(Collection<MessagePlace> places) {
+    return rows(places).map(Statements::message).toList();
+  }
+
+  @Override
+  public Map<MessagePlace, List<GivenReaction>> reactions(Collection<MessagePlace> places) {
+    return rows(places)
+        .collect(toMap(Statements::place, row -> Details.reactions(Statements.details(row))));
+  }
+
+  private Stream<Row> rows(Collection<MessagePlace> places) {
     Map<Part, List<Long>> parts =
         places.stream()
             .distinct()
             .collect(groupingBy(Part::of, mapping(MessagePlace::seq, toList())));
     List<Statement<?>> questions = new ArrayList<>();
-    parts.forEach(
-        (part, seqs) -> pieces(seqs).forEach(piece -> questions.add(statements.at(part, piece))));
-    return messages(questions);
+    parts.forEach((part, seqs) -> questions.addAll(questions(part, seqs)));
+    return requests.all(questions).stream().filter(Statements::isMessage);
+  }
+
+  /** Places that follow each other are cheaper to read as a run. */
+  private List<? extends Statement<?>> questions(Part part, List<Long> seqs) {
+    long first = Collections.min(seqs);
+    long last = Collections.max(seqs);
+    return seqs.size() > 1 && last - first + 1 == seqs.size()
+        ? List.of(statements.run(part, first, last))
+        : pieces(seqs).map(piece -> statements.at(part, piece)).toList();
+  }
+
+  @Override
+  public List<Changed> changes(RoomId room, long afterRev, long toRev) {
+    return requests
+        .all(
+            Revs.between(room, afterRev, toRev)
+                .map(revs -> statements.changes(revs, afterRev, toRev))
+                .toList())
+        .stream()
+        .map(row -> new Changed(row.getLong("rev"), row.getLong("seq")))
+        .toList();
   }
 
   @Override
@@ -109,7 +151,7 @@ final class CassandraRemoteMessageStore implements RemoteMessageService.Reached 
         (room, its) -> questions.addAll(whereabouts(room, its, ends.getOrDefault(room, 0L))));
     List<MessagePlace> places =
         requests.all(questions).stream()
-            .map(row -> new MessagePlace(new RoomId(row.getLong("room")), row.getLong("seq")))
+            .map(Statements::place)
             .filter(place -> place.seq() <= ends.getOrDefault(place.roomId(), 0L))
             .toList();
     Set<MessageKey> wanted = Set.copyOf(keys);
@@ -134,14 +176,15 @@ final class CassandraRemoteMessageStore implements RemoteMessageService.Reached 
   }
 
   @Override
-  public void forget(long number, RoomId room, long end) {
-    requests.all(
-        Stream.concat(
-                Partitions.partsEverWritten(end)
-                    .mapToObj(part -> statements.forget(number, new Part(room, part))),
-                Partitions.spansEverWritten(end)
-                    .mapToObj(span -> statements.forget(number, new Span(room, span))))
-            .toList());
+  public void forget(long number, RoomId room, RoomHead end) {
+    List<Statement<?>> deletions = new ArrayList<>();
+    Partitions.partsEverWritten(end.seq())
+        .forEach(part -> deletions.add(statements.forget(number, new Part(room, part))));
+    Partitions.spansEverWritten(end.seq())
+        .forEach(span -> deletions.add(statements.forget(number, new Span(room, span))));
+    Revs.between(room, 0, end.rev())
+        .forEach(revs -> deletions.add(statements.forget(number, revs)));
+    requests.all(deletions);
   }
 
   private List<Message> messages(List<? extends Statement<?>> questions) {

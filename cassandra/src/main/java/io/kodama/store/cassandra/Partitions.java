@@ -1,8 +1,10 @@
 package io.kodama.store.cassandra;
 
+import io.kodama.message.Message;
 import io.kodama.message.RoomId;
 import io.kodama.store.MessagePlace;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * How rooms are divided. Partitions stay below some ten megabytes, as Cassandra likes them: ten
@@ -23,6 +25,22 @@ final class Partitions {
 
     static Span of(MessagePlace place) {
       return new Span(place.roomId(), spanOf(place.seq()));
+    }
+  }
+
+  /** Of {@code changes}. */
+  record Revs(RoomId room, long part) {
+
+    static Revs of(Message changed) {
+      return new Revs(changed.roomId(), partOf(changed.revision().rev()));
+    }
+
+    /** Those after one {@code rev} and up to another. */
+    static Stream<Revs> between(RoomId room, long afterRev, long toRev) {
+      return afterRev >= toRev
+          ? Stream.empty()
+          : LongStream.rangeClosed(partOf(afterRev + 1), partOf(toRev))
+              .mapToObj(part -> new Revs(room, part));
     }
   }
 

@@ -4,11 +4,14 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Metadata;
 import com.datastax.oss.driver.api.core.metadata.Node;
+import com.datastax.oss.driver.api.core.metadata.schema.KeyspaceMetadata;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import io.kodama.config.CassandraConfig;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
@@ -19,6 +22,8 @@ final class Schema {
   static final Duration LONGEST_CHANGE = Duration.ofSeconds(15);
 
   private static final Duration PAUSE = Duration.ofMillis(100);
+
+  private static final List<String> TABLES = List.of("messages", "changes", "client_ids");
 
   private static final int USUAL_COPIES = 3;
 
@@ -32,17 +37,19 @@ final class Schema {
           session,
           cql.statement("create_keyspace").replace("{replication}", replication(metadata, config)));
     }
-    boolean isMade =
-        session
-            .refreshSchema()
-            .getKeyspace(config.keyspace())
-            .filter(keyspace -> keyspace.getTable("messages").isPresent())
-            .filter(keyspace -> keyspace.getTable("client_ids").isPresent())
-            .isPresent();
-    if (!isMade) {
-      change(session, cql.statement("create_messages"));
-      change(session, cql.statement("create_client_ids"));
+    Optional<KeyspaceMetadata> keyspace = session.refreshSchema().getKeyspace(config.keyspace());
+    for (String table : TABLES) {
+      if (keyspace.flatMap(found -> found.getTable(table)).isEmpty()) {
+        change(session, cql.statement("create_" + table));
+      }
     }
+    if (keyspace
+        .flatMap(found -> found.getTable("messages"))
+        .filter(table -> table.getColumn("details").isEmpty())
+        .isPresent()) {
+      change(session, cql.statement("add_details"));
+    }
+    awaitUse(session, cql.statement("changes"));
     awaitUse(session, cql.statement("run"));
     awaitUse(session, cql.statement("answers"));
   }

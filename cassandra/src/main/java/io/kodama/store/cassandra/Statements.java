@@ -11,6 +11,7 @@ import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.store.MessagePlace;
 import io.kodama.store.cassandra.Partitions.Part;
+import io.kodama.store.cassandra.Partitions.Revs;
 import io.kodama.store.cassandra.Partitions.Span;
 import java.time.Instant;
 import java.util.List;
@@ -25,27 +26,33 @@ final class Statements {
 
   private final PreparedStatement putMessage;
   private final PreparedStatement putClientId;
+  private final PreparedStatement putChange;
   private final PreparedStatement run;
   private final PreparedStatement at;
+  private final PreparedStatement changes;
   private final PreparedStatement find;
   private final PreparedStatement erase;
   private final PreparedStatement forgetMessages;
+  private final PreparedStatement forgetChanges;
   private final PreparedStatement forgetClientIds;
   private final PreparedStatement answers;
 
   Statements(CqlSession session, Cql cql) {
     putMessage = session.prepare(cql.statement("put_message"));
     putClientId = session.prepare(cql.statement("put_client_id"));
+    putChange = session.prepare(cql.statement("put_change"));
     run = session.prepare(cql.statement("run"));
     at = session.prepare(cql.statement("at"));
+    changes = session.prepare(cql.statement("changes"));
     find = session.prepare(cql.statement("find"));
     erase = session.prepare(cql.statement("erase"));
     forgetMessages = session.prepare(cql.statement("forget_messages"));
+    forgetChanges = session.prepare(cql.statement("forget_changes"));
     forgetClientIds = session.prepare(cql.statement("forget_client_ids"));
     answers = session.prepare(cql.statement("answers"));
   }
 
-  BoundStatement putMessage(long number, Message message) {
+  BoundStatement putMessage(long number, Message message, String details) {
     return putMessage.bind(
         message.roomId().value(),
         Partitions.partOf(message.seq()),
@@ -56,6 +63,7 @@ final class Statements {
         message.timestamp(),
         message.messageType(),
         message.content(),
+        details,
         number);
   }
 
@@ -63,6 +71,16 @@ final class Statements {
     Span span = Span.of(MessagePlace.of(message));
     long id = ClientIdHash.of(MessageKey.of(message));
     return putClientId.bind(span.room().value(), span.span(), id, message.seq(), number);
+  }
+
+  BoundStatement putChange(long number, Message message) {
+    Revs revs = Revs.of(message);
+    return putChange.bind(
+        revs.room().value(), revs.part(), message.revision().rev(), message.seq(), number);
+  }
+
+  BoundStatement changes(Revs revs, long afterRev, long toRev) {
+    return changes.bind(revs.room().value(), revs.part(), afterRev, toRev);
   }
 
   BoundStatement run(Part part, long fromSeq, long toSeq) {
@@ -86,6 +104,10 @@ final class Statements {
     return forgetMessages.bind(number, part.room().value(), part.part());
   }
 
+  BoundStatement forget(long number, Revs revs) {
+    return forgetChanges.bind(number, revs.room().value(), revs.part());
+  }
+
   BoundStatement forget(long number, Span span) {
     return forgetClientIds.bind(number, span.room().value(), span.span());
   }
@@ -100,6 +122,18 @@ final class Statements {
   }
 
   static Message message(Row row) {
+    return Details.read(text(row), details(row));
+  }
+
+  static MessagePlace place(Row row) {
+    return new MessagePlace(new RoomId(row.getLong("room")), row.getLong("seq"));
+  }
+
+  static String details(Row row) {
+    return Objects.requireNonNullElse(row.getString("details"), "");
+  }
+
+  private static Message text(Row row) {
     return new Message(
         new RoomId(row.getLong("room")),
         row.getLong("seq"),

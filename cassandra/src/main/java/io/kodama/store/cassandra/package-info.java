@@ -1,5 +1,5 @@
 /**
- * Plain messages in Cassandra, or in ScyllaDB, which speaks the same: an adapter of {@link
+ * Messages in Cassandra, or in ScyllaDB, which speaks the same: an adapter of {@link
  * io.kodama.store.RemoteMessageStore} that a server loads only when it is told of nodes.
  *
  * <p>{@link io.kodama.store.cassandra.CassandraService} opens it; what is said to the nodes stands

@@ -77,6 +77,27 @@ class CassandraRemoteMessageStoreIT extends RemoteMessageStoreContractTest {
     }
   }
 
+  @Test
+  void shouldReadATableThatWasMadeWithoutDetails() {
+    RoomId room = new RoomId(10);
+    Message message = message(room, 1);
+    try (CqlSession session = session()) {
+      session.execute(
+          "CREATE KEYSPACE earlier WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
+      session.execute(
+          new Cql("earlier").statement("create_messages").replace(" details text,", ""));
+      session.execute(
+          "INSERT INTO earlier.messages (room, part, seq, message_id, user_id, client_id, sent_at, type, content)"
+              + " VALUES (10, 0, 1, 1001, 1, ?, ?, 'text', 'm1') USING TIMESTAMP 1",
+          message.clientId(),
+          message.timestamp());
+    }
+
+    try (RemoteMessageStore earlier = TestCassandra.reach(TestCassandra.shared("earlier"))) {
+      assertThat(earlier.run(room, 1, 9)).containsExactly(message);
+    }
+  }
+
   /** Servers of a new installation start together. */
   @Test
   void shouldMakeItsTablesOnceWhenManyBegin() throws Exception {
@@ -97,21 +118,32 @@ class CassandraRemoteMessageStoreIT extends RemoteMessageStoreContractTest {
     }
   }
 
-  /** By the node's own account, in a room where every other text was taken away. */
+  /**
+   * By the node's own account, in a room where all was edited, then deleted, and half of it erased.
+   */
   @Test
   void shouldReadNoMoreThanAPageAndPassNoTombstones() {
     RoomId room = new RoomId(9);
     List<Message> messages =
         LongStream.rangeClosed(1, 2_000).mapToObj(seq -> message(room, seq)).toList();
     store.put(1, messages);
+    store.erase(2, messages.stream().map(MessagePlace::of).toList());
+    store.put(
+        3,
+        messages.stream()
+            .map(m -> m.edited("edited", List.of(), m.timestamp()).withRev(m.seq()))
+            .toList());
+    store.put(4, messages.stream().map(m -> m.deleted().withRev(2_000 + m.seq())).toList());
     store.erase(
-        2,
+        5,
         messages.stream().filter(message -> message.seq() % 2 == 0).map(MessagePlace::of).toList());
 
     assertThat(trace("run", 9L, 0L, 1_001L, 1_050L))
         .contains("Read 50 live rows and 0 tombstone cells");
     assertThat(trace("at", 9L, 0L, List.of(3L, 4L, 1_999L)))
         .contains("Read 3 live rows and 0 tombstone cells");
+    assertThat(trace("changes", 9L, 0L, 2_500L, 2_550L))
+        .contains("Read 50 live rows and 0 tombstone cells");
     long id = ClientIdHash.of(MessageKey.of(messages.get(700)));
     assertThat(trace("find", 9L, 0L, List.of(id)))
         .contains("Read 1 live rows and 0 tombstone cells");

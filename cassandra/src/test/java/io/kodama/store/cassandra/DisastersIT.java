@@ -88,6 +88,7 @@ class DisastersIT {
         "",
         Map.of("home", 1, "away", 1),
         true,
+        Duration.ofMinutes(1),
         Duration.ofSeconds(20));
   }
 

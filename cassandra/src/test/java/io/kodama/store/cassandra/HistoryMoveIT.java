@@ -63,13 +63,13 @@ class HistoryMoveIT {
       List<Message> old = history(stores);
       RemoteMessageStore there = TestCassandra.reach(cassandra);
 
-      stores.database().keepMessagesIn(there, true);
+      stores.database().keepMessagesIn(there, true, Duration.ofMinutes(1));
       assertThat(moveWhileWriting(stores, "cassandra"))
           .contains("messages moved, 0 are in neither place");
       assertThat(there.run(room, 1, 2_500)).isEqualTo(old);
       assertThat(history(stores)).startsWith(old.toArray(Message[]::new));
 
-      stores.database().keepMessagesIn(there, false);
+      stores.database().keepMessagesIn(there, false, Duration.ofMinutes(1));
       assertThat(moveWhileWriting(stores, "postgres"))
           .contains("0 are in neither place", "Servers can do without");
       assertThat(move("postgres")).contains("0 messages moved, 0 are in neither place");
@@ -85,7 +85,7 @@ class HistoryMoveIT {
     try (Stores stores = Stores.open(database, Duration.ZERO, ids::incrementAndGet);
         CqlSession session = CassandraRemoteMessageStoreIT.session()) {
       makeRoom(stores);
-      stores.database().keepMessagesIn(TestCassandra.reach(cassandra), true);
+      stores.database().keepMessagesIn(TestCassandra.reach(cassandra), true, Duration.ofMinutes(1));
       write(stores, 10);
       assertThat(command(0, true, "check")).contains("Every message is there");
 

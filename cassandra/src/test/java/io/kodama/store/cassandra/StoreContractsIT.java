@@ -4,12 +4,15 @@ import io.kodama.store.AnswersContractTest;
 import io.kodama.store.ChangeStoreContractTest;
 import io.kodama.store.MessageStoreContractTest;
 import io.kodama.store.RemoteMessageService;
+import io.kodama.store.RemoteMessageStore;
+import io.kodama.store.postgres.RemoteDifferenceIT;
 import io.kodama.store.postgres.StoreFixture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 
-/** The contracts that PostgreSQL passes alone, with plain messages in a real Cassandra. */
+/** The contracts that PostgreSQL passes alone, with the messages in a real Cassandra. */
 class StoreContractsIT {
 
   private static RemoteMessageService.Reached cassandra;
@@ -42,6 +45,17 @@ class StoreContractsIT {
     @Override
     protected StoreFixture stores() {
       return both;
+    }
+  }
+
+  @Nested
+  class Differences extends RemoteDifferenceIT {
+
+    private static final AtomicInteger KEYSPACES = new AtomicInteger();
+
+    @Override
+    protected RemoteMessageStore remote() {
+      return TestCassandra.reach(TestCassandra.shared("differences" + KEYSPACES.incrementAndGet()));
     }
   }
 

@@ -96,6 +96,7 @@ final class TestCassandra {
         authority,
         Map.of(),
         true,
+        Duration.ofMinutes(1),
         Duration.ofSeconds(20));
   }
 
@@ -114,6 +115,7 @@ final class TestCassandra {
         "",
         Map.of(),
         true,
+        Duration.ofMinutes(1),
         timeout);
   }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param s3 where files lie
  * @param settings further settings of the servers, by key
  * @param spares what stands ready when a service is lost; none in the usual cluster
- * @param cassandra where plain messages lie; none where PostgreSQL has them
+ * @param cassandra where messages lie; none where PostgreSQL has them
  */
 record ClusterPlan(
     int apiPort,

@@ -72,7 +72,7 @@ final class ChangeBatch {
   private final Map<RoomId, Long> revs = new HashMap<>();
   private final Map<Place, Message> messages = new HashMap<>();
   private final Map<RoomId, Integer> pins = new HashMap<>();
-  private final Names names = new Names();
+  private Names names = new Names();
   private final Set<Own> standing = new HashSet<>();
 
   private final Set<RoomId> changedRooms = new HashSet<>();
@@ -92,7 +92,10 @@ final class ChangeBatch {
   }
 
   List<Outcome> apply(List<Wanted> all) throws SQLException {
-    read(all);
+    Set<Place> missing = read(all);
+    if (remote != null && remote.arrivals().bringIn(connection, missing)) {
+      read(all);
+    }
     readThreads(all);
     List<Outcome> outcomes = new ArrayList<>(all.size());
     for (Wanted wanted : all) {
@@ -198,7 +201,9 @@ final class ChangeBatch {
     }
   }
 
-  private void read(List<Wanted> all) throws SQLException {
+  /** Returns the places in which the database has no message. */
+  private Set<Place> read(List<Wanted> all) throws SQLException {
+    names = new Names();
     Set<RoomId> rooms = new HashSet<>();
     Set<RoomId> pinnedRooms = new HashSet<>();
     Set<Place> places = new HashSet<>();
@@ -237,10 +242,8 @@ final class ChangeBatch {
       results.next(row -> pins.put(new RoomId(row.getLong(1)), row.getInt(2)));
       names.read(results);
     }
-    if (remote != null) {
-      places.removeAll(messages.keySet());
-      remote.arrivals().bringIn(connection, places).forEach(m -> messages.put(Place.of(m), m));
-    }
+    places.removeAll(messages.keySet());
+    return places;
   }
 
   /** What begins the threads that may lose an answer. */
@@ -255,6 +258,9 @@ final class ChangeBatch {
     }
     threads.removeAll(messages.keySet());
     if (!threads.isEmpty()) {
+      if (remote != null) {
+        remote.arrivals().bringIn(connection, threads);
+      }
       try (Query statement = AT.on(connection)) {
         Place.set(statement, "room_ids", "seqs", threads);
         statement.all(Rows::changedMessage).forEach(m -> messages.put(Place.of(m), m));

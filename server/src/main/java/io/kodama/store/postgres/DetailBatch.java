@@ -144,13 +144,6 @@ final class DetailBatch {
     return unknown;
   }
 
-  /** Makes a plain message known that may be answered. */
-  void note(Message plain) {
-    Place place = Place.of(plain);
-    known.put(place, new Answered(false, place));
-    beginners.put(place, plain.userId());
-  }
-
   /** Messages of the batch that are more than their text, or begin a thread. */
   Set<Place> detailed() {
     Set<Place> places = new HashSet<>(threadRevs.keySet());
@@ -178,10 +171,7 @@ final class DetailBatch {
     if (end != null) {
       ends.put(message.roomId(), end.after(whole));
     }
-    if (placement.isPlain()
-        && mentions.isEmpty()
-        && whole.files().isEmpty()
-        && whole.buttons().isEmpty()) {
+    if (whole.isPlain()) {
       return new Stored(whole);
     }
     rows.add(

@@ -3,8 +3,10 @@ package io.kodama.store.postgres;
 import io.kodama.message.Message;
 import io.kodama.message.MessageKey;
 import io.kodama.message.RoomId;
+import io.kodama.store.GivenReaction;
 import io.kodama.store.MessagePlace;
 import io.kodama.store.RemoteMessageStore;
+import io.kodama.store.RoomHead;
 import io.kodama.store.StoreUnavailableException;
 import java.time.Duration;
 import java.util.Collection;
@@ -18,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The store of plain messages as one transaction asks it, which holds rooms meanwhile: all answers
- * together may take so long, counted from the first question. On one thread.
+ * The remote store as one transaction asks it, which holds rooms meanwhile: all answers together
+ * may take so long, counted from the first question. On one thread.
  */
 final class HurriedRemoteStore implements RemoteMessageStore {
 
@@ -44,10 +46,10 @@ final class HurriedRemoteStore implements RemoteMessageStore {
       return task.get(firstAsked + patience.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
       throw new StoreUnavailableException(
-          "the store of plain messages kept rooms locked for " + patience.toMillis() + " ms", e);
+          "the remote store kept rooms locked for " + patience.toMillis() + " ms", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new StoreUnavailableException("interrupted while plain messages were asked for", e);
+      throw new StoreUnavailableException("interrupted while the remote store was asked", e);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof RuntimeException known ? known : new IllegalStateException(e);
     } finally {
@@ -60,8 +62,9 @@ final class HurriedRemoteStore implements RemoteMessageStore {
   }
 
   @Override
-  public void put(long number, List<Message> messages) {
-    finish(() -> store.put(number, messages));
+  public void put(
+      long number, List<Message> messages, Map<MessagePlace, List<GivenReaction>> reactions) {
+    finish(() -> store.put(number, messages, reactions));
   }
 
   @Override
@@ -75,6 +78,16 @@ final class HurriedRemoteStore implements RemoteMessageStore {
   }
 
   @Override
+  public Map<MessagePlace, List<GivenReaction>> reactions(Collection<MessagePlace> places) {
+    return answer(() -> store.reactions(places));
+  }
+
+  @Override
+  public List<Changed> changes(RoomId room, long afterRev, long toRev) {
+    return answer(() -> store.changes(room, afterRev, toRev));
+  }
+
+  @Override
   public List<Message> find(Collection<MessageKey> keys, Map<RoomId, Long> ends) {
     return answer(() -> store.find(keys, ends));
   }
@@ -85,7 +98,7 @@ final class HurriedRemoteStore implements RemoteMessageStore {
   }
 
   @Override
-  public void forget(long number, RoomId room, long end) {
+  public void forget(long number, RoomId room, RoomHead end) {
     finish(() -> store.forget(number, room, end));
   }
 

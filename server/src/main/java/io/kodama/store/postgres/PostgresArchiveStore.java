@@ -6,9 +6,14 @@ import io.kodama.message.Room;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.store.ArchiveStore;
+import io.kodama.store.GivenReaction;
 import io.kodama.store.HoldStore.Hold;
+import io.kodama.store.MessagePlace;
+import io.kodama.store.postgres.RemoteReactions.Which;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
@@ -113,6 +118,10 @@ public final class PostgresArchiveStore implements ArchiveStore {
 
   @Override
   public Piece<Reacted> reacted(Room room, UserId user, long from) {
+    Remote remote = database.remote();
+    if (remote != null) {
+      return reacted(remote, room, user, from);
+    }
     long upTo = from + WINDOW;
     List<Reacted> found =
         database.autocommit(
@@ -127,6 +136,26 @@ public final class PostgresArchiveStore implements ArchiveStore {
               }
             });
     return new Piece<>(found, upTo < room.lastSeq() ? upTo : null);
+  }
+
+  private static Piece<Reacted> reacted(Remote remote, Room room, UserId user, long from) {
+    Piece<Message> piece = written(remote, room, null, from);
+    List<MessagePlace> places =
+        piece.items().stream()
+            .filter(message -> !message.revision().reactions().isEmpty())
+            .map(MessagePlace::of)
+            .toList();
+    List<Reacted> found = new ArrayList<>();
+    remote
+        .reactions()
+        .to(places, Which.of(user))
+        .forEach(
+            (place, all) ->
+                all.stream()
+                    .filter(GivenReaction::on)
+                    .forEach(given -> found.add(new Reacted(place.seq(), given.reaction()))));
+    found.sort(Comparator.comparingLong(Reacted::seq).thenComparing(Reacted::reaction));
+    return new Piece<>(found, piece.next());
   }
 
   @Override

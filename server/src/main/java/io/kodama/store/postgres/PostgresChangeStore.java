@@ -6,15 +6,21 @@ import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.store.ChangePage;
 import io.kodama.store.ChangeStore;
+import io.kodama.store.GivenReaction;
+import io.kodama.store.MessagePlace;
 import io.kodama.store.Slice;
 import io.kodama.store.UnknownCursorException;
+import io.kodama.store.postgres.RemoteReactions.Which;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Changes of messages on PostgreSQL. */
@@ -57,16 +63,45 @@ public final class PostgresChangeStore implements ChangeStore {
                 return statement.all(RoomRow::read);
               }
             });
-    long lastRev = RoomRow.lastRev(rows);
-    List<Message> changed = RoomRow.messages(rows);
-    boolean hasMore = changed.size() > limit;
-    List<Message> page = hasMore ? changed.subList(0, limit) : changed;
-    return new ChangePage(
-        page, hasMore ? page.getLast().revision().rev() : lastRev, lastRev, hasMore);
+    Remote remote = database.remote();
+    return remote != null && remote.changes().reach(room) > rev
+        ? remote.changes().after(room, rev, minSeq, limit)
+        : ChangePage.first(RoomRow.messages(rows), limit, RoomRow.lastRev(rows));
   }
 
   @Override
   public List<OwnReaction> ownReactions(RoomId room, long afterRev, long toRev) {
+    List<OwnReaction> here = ownReactionsHere(room, afterRev, toRev);
+    Remote remote = database.remote();
+    long reach = remote == null ? 0 : remote.changes().reach(room);
+    if (remote == null || reach <= afterRev) {
+      return here;
+    }
+    List<MessagePlace> places =
+        remote.store().changes(room, afterRev, reach).stream()
+            .map(changed -> new MessagePlace(room, changed.seq()))
+            .toList();
+    return Stream.concat(
+            here.stream(), own(remote.reactions().to(places, Which.between(afterRev, toRev))))
+        .distinct()
+        .toList();
+  }
+
+  private static Stream<OwnReaction> own(Map<MessagePlace, List<GivenReaction>> reactions) {
+    return reactions.entrySet().stream()
+        .flatMap(
+            entry ->
+                entry.getValue().stream()
+                    .map(
+                        given ->
+                            new OwnReaction(
+                                entry.getKey().seq(),
+                                given.reaction(),
+                                given.userId(),
+                                given.on())));
+  }
+
+  private List<OwnReaction> ownReactionsHere(RoomId room, long afterRev, long toRev) {
     return database.autocommit(
         "read who reacted in room " + room,
         connection -> {
@@ -82,6 +117,12 @@ public final class PostgresChangeStore implements ChangeStore {
   @Override
   public List<OwnReaction> reactionsTo(RoomId room, List<Message> messages) {
     List<Message> reacted = reacted(messages);
+    Remote remote = database.remote();
+    if (remote != null) {
+      return own(remote.reactions().to(places(reacted), Which.ALL))
+          .filter(OwnReaction::on)
+          .toList();
+    }
     return reacted.isEmpty()
         ? List.of()
         : database.autocommit(
@@ -104,7 +145,9 @@ public final class PostgresChangeStore implements ChangeStore {
     return messages.stream().filter(m -> !m.revision().reactions().isEmpty()).toList();
   }
 
-  private record Place(long room, long seq) {}
+  private static List<MessagePlace> places(List<Message> messages) {
+    return messages.stream().map(MessagePlace::of).toList();
+  }
 
   @Override
   public List<Message> seenBy(UserId reader, List<Message> messages) {
@@ -112,24 +155,43 @@ public final class PostgresChangeStore implements ChangeStore {
     if (reacted.isEmpty()) {
       return messages;
     }
-    Map<Place, Set<String>> own = new HashMap<>();
+    Map<MessagePlace, Set<String>> own = reactionsOf(reader, reacted);
+    return messages.stream()
+        .map(m -> seen(m, own.getOrDefault(MessagePlace.of(m), Set.of())))
+        .toList();
+  }
+
+  private Map<MessagePlace, Set<String>> reactionsOf(UserId reader, List<Message> messages) {
+    Map<MessagePlace, Set<String>> own = new HashMap<>();
+    Remote remote = database.remote();
+    if (remote != null) {
+      remote
+          .reactions()
+          .to(places(messages), Which.of(reader))
+          .forEach(
+              (place, all) ->
+                  own.put(
+                      place,
+                      all.stream()
+                          .filter(GivenReaction::on)
+                          .map(GivenReaction::reaction)
+                          .collect(Collectors.toSet())));
+      return own;
+    }
     database.autocommit(
         "read reactions of user " + reader,
         connection -> {
           try (Query statement = OF_READER.on(connection)) {
             statement.set("user_id", reader.value());
-            statement.setLongs("room_ids", reacted, m -> m.roomId().value());
-            statement.setLongs("seqs", reacted, Message::seq);
+            statement.setLongs("room_ids", messages, m -> m.roomId().value());
+            statement.setLongs("seqs", messages, Message::seq);
             return statement.all(
                 row ->
-                    own.computeIfAbsent(
-                            new Place(row.getLong(1), row.getLong(2)), _ -> new HashSet<>())
+                    own.computeIfAbsent(Rows.place(row), _ -> new HashSet<>())
                         .add(row.getString(3)));
           }
         });
-    return messages.stream()
-        .map(m -> seen(m, own.getOrDefault(new Place(m.roomId().value(), m.seq()), Set.of())))
-        .toList();
+    return own;
   }
 
   private static Message seen(Message message, Set<String> own) {
@@ -158,25 +220,45 @@ public final class PostgresChangeStore implements ChangeStore {
   public Slice<UserId> reactors(
       RoomId room, long seq, String reaction, @Nullable String cursor, int limit) {
     long before = cursor == null ? Long.MAX_VALUE : rev(cursor);
-    List<Reactor> rows =
-        database.autocommit(
-            "read who reacted to a message",
-            connection -> {
-              try (Query statement = REACTORS.on(connection)) {
-                statement.set("room_id", room.value());
-                statement.set("seq", seq);
-                statement.set("reaction", reaction);
-                statement.set("before_rev", before);
-                statement.set("limit", limit + 1);
-                return statement.all(
-                    row -> new Reactor(new UserId(row.getLong(1)), row.getLong(2)));
-              }
-            });
+    MessagePlace place = new MessagePlace(room, seq);
+    List<Reactor> rows = reactorsHere(place, reaction, before, limit + 1);
+    Remote remote = database.remote();
+    if (rows.isEmpty() && remote != null) {
+      rows =
+          remote
+              .reactions()
+              .there(place)
+              .map(all -> reactors(all, reaction, before))
+              .orElseGet(() -> reactorsHere(place, reaction, before, limit + 1)); // came in since
+    }
     boolean hasMore = rows.size() > limit;
     List<Reactor> page = hasMore ? rows.subList(0, limit) : rows;
     return new Slice<>(
         page.stream().map(Reactor::user).toList(),
         hasMore ? Long.toString(page.getLast().rev()) : null);
+  }
+
+  private List<Reactor> reactorsHere(MessagePlace place, String reaction, long before, int limit) {
+    return database.autocommit(
+        "read who reacted to a message",
+        connection -> {
+          try (Query statement = REACTORS.on(connection)) {
+            statement.set("room_id", place.roomId().value());
+            statement.set("seq", place.seq());
+            statement.set("reaction", reaction);
+            statement.set("before_rev", before);
+            statement.set("limit", limit);
+            return statement.all(row -> new Reactor(new UserId(row.getLong(1)), row.getLong(2)));
+          }
+        });
+  }
+
+  private static List<Reactor> reactors(List<GivenReaction> all, String reaction, long before) {
+    return all.stream()
+        .filter(given -> given.on() && given.reaction().equals(reaction) && given.rev() < before)
+        .map(given -> new Reactor(given.userId(), given.rev()))
+        .sorted(Comparator.comparingLong(Reactor::rev).reversed())
+        .toList();
   }
 
   private static long rev(String cursor) {

@@ -88,13 +88,14 @@ public final class PostgresDatabase implements AutoCloseable {
   }
 
   /**
-   * Has plain messages lie in a store of their own from now on, which is closed with this database.
-   * To be said before the first question about messages.
+   * Has messages lie in a remote store from now on, which is closed with this database. To be said
+   * before the first question about messages.
    *
    * @param takesNew whether new ones go there too; otherwise what lies there is only read
+   * @param stay how long a message is here that was changed, or is more than its text
    */
-  public void keepMessagesIn(RemoteMessageStore store, boolean takesNew) {
-    remote = Remote.of(this, store, takesNew);
+  public void keepMessagesIn(RemoteMessageStore store, boolean takesNew, Duration stay) {
+    remote = Remote.of(this, store, takesNew, stay);
   }
 
   /** Whether some messages may lie in such a store: without it the history has holes. */

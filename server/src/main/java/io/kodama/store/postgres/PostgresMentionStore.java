@@ -4,6 +4,9 @@ import io.kodama.message.UserId;
 import io.kodama.store.Listed;
 import io.kodama.store.MentionStore;
 import io.kodama.store.Slice;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +27,7 @@ public final class PostgresMentionStore implements MentionStore {
   @Override
   public Slice<Listed> mentions(UserId user, @Nullable String cursor, int limit) {
     long before = Keyset.before(cursor);
-    return Keyset.slice(
+    List<Pointer<Listed>> rows =
         database.read(
             "read mentions of user " + user,
             connection -> {
@@ -32,10 +35,14 @@ public final class PostgresMentionStore implements MentionStore {
                 statement.set("user_id", user.value());
                 statement.set("before", before);
                 statement.set("limit", limit + 1);
-                return statement.all(Rows::listed);
+                return statement.all(PostgresMentionStore::listed);
               }
-            }),
-        limit,
-        Listed::place);
+            });
+    return Keyset.slice(Pointer.follow(database, rows), limit, Listed::place);
+  }
+
+  private static Pointer<Listed> listed(ResultSet row) throws SQLException {
+    long place = row.getLong(2);
+    return Pointer.read(row, 1, message -> new Listed(message, place));
   }
 }

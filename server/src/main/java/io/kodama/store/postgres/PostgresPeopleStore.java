@@ -190,7 +190,7 @@ public final class PostgresPeopleStore implements PeopleStore {
               .getFirst();
       List<Message> messages = part.messages();
       database.transact(
-          "delete plain messages of user " + user,
+          "delete remote messages of user " + user,
           connection -> {
             new Removal(connection, database.remoteInTransaction(), user).delete(messages, now);
             return true;

@@ -145,7 +145,7 @@ public final class PostgresRetentionStore implements RetentionStore {
   }
 
   /**
-   * The same where plain ones lie elsewhere. The room remembers when the first was accepted that
+   * The same where there is a remote store. The room remembers when the first was accepted that
    * stays, so that nobody has to ask there whether it is over.
    */
   private static List<Oldest> oldest(

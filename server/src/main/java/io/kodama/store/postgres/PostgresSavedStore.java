@@ -6,6 +6,7 @@ import io.kodama.store.Listed;
 import io.kodama.store.MessagePlace;
 import io.kodama.store.SavedStore;
 import io.kodama.store.Slice;
+import io.kodama.store.postgres.PostgresDatabase.Work;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +26,7 @@ public final class PostgresSavedStore implements SavedStore {
 
   @Override
   public Saved save(UserId user, MessageId message) {
-    find(user, message).ifPresent(this::keep);
-    return database.autocommit(
-        "save message " + message,
+    Work<Saved> save =
         connection -> {
           try (Query statement = SAVE.on(connection)) {
             statement.set("user_id", user.value());
@@ -36,6 +35,17 @@ public final class PostgresSavedStore implements SavedStore {
                 .one(row -> row.getBoolean(1) ? Saved.DELETED : Saved.DONE)
                 .orElse(Saved.NO_MESSAGE);
           }
+        };
+    Optional<MessagePlace> place = find(user, message);
+    Remote remote = database.remoteInTransaction();
+    if (remote == null || place.isEmpty()) {
+      return database.autocommit("save message " + message, save);
+    }
+    return database.transact(
+        "save message " + message,
+        connection -> {
+          remote.arrivals().keep(connection, List.of(Place.of(place.get())));
+          return save.run(connection);
         });
   }
 
@@ -45,19 +55,6 @@ public final class PostgresSavedStore implements SavedStore {
     return remote == null
         ? Optional.empty()
         : new RemotePlaces(database, remote.rows()).find(user, message);
-  }
-
-  /** Only what lies here can be saved. */
-  private void keep(MessagePlace place) {
-    Remote remote = database.remoteInTransaction();
-    if (remote != null) {
-      database.transact(
-          "keep a message that is saved",
-          connection -> {
-            remote.arrivals().keep(connection, List.of(Place.of(place)));
-            return true;
-          });
-    }
   }
 
   @Override

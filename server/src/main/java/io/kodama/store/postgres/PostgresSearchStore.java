@@ -6,6 +6,7 @@ import io.kodama.message.UserId;
 import io.kodama.store.MessagePlace;
 import io.kodama.store.RoomHead;
 import io.kodama.store.SearchStore;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What a search needs, on PostgreSQL. */
@@ -107,7 +109,28 @@ public final class PostgresSearchStore implements SearchStore {
 
   @Override
   public List<Message> changed(Collection<Range> ranges) {
-    return read(CHANGED, ranges);
+    List<Message> here = read(CHANGED, ranges);
+    Remote remote = database.remote();
+    if (remote == null || ranges.isEmpty()) {
+      return here;
+    }
+    Map<RoomId, Long> reach = remote.changes().reach(ranges.stream().map(Range::roomId).toList());
+    Set<RoomId> behind =
+        ranges.stream()
+            .filter(one -> reach.getOrDefault(one.roomId(), 0L) > one.after())
+            .map(Range::roomId)
+            .collect(Collectors.toSet());
+    List<Message> all = new ArrayList<>(here);
+    all.removeIf(message -> behind.contains(message.roomId()));
+    ranges.stream()
+        .filter(one -> behind.contains(one.roomId()))
+        .forEach(
+            one ->
+                all.addAll(
+                    remote
+                        .changes()
+                        .between(one.roomId(), one.after(), one.upTo(), MOST_OF_A_RANGE)));
+    return all;
   }
 
   private List<Message> read(Sql sql, Collection<Range> ranges) {

@@ -8,6 +8,8 @@ import io.kodama.store.Slice;
 import io.kodama.store.ThreadStore;
 import io.kodama.store.UnknownCursorException;
 import io.kodama.store.postgres.PostgresDatabase.Work;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -56,7 +58,7 @@ public final class PostgresThreadStore implements ThreadStore {
   @Override
   public Slice<Followed> followed(UserId user, @Nullable String cursor, int limit) {
     Cursor before = cursor == null ? Cursor.START : Cursor.parse(cursor);
-    List<Followed> rows =
+    List<Pointer<Followed>> pointers =
         database.autocommit(
             "list threads of user " + user,
             connection -> {
@@ -66,16 +68,21 @@ public final class PostgresThreadStore implements ThreadStore {
                 statement.set("before_room", before.room());
                 statement.set("before_seq", before.seq());
                 statement.set("limit", limit + 1);
-                return statement.all(
-                    row ->
-                        new Followed(Rows.changedMessage(row, 3), row.getLong(4), row.getLong(3)));
+                return statement.all(PostgresThreadStore::followed);
               }
             });
-    if (rows.size() <= limit) {
-      return new Slice<>(rows, null);
-    }
-    List<Followed> page = List.copyOf(rows.subList(0, limit));
-    return new Slice<>(page, cursorAfter(page.getLast()));
+    List<Followed> page =
+        Pointer.follow(database, pointers.subList(0, Math.min(limit, pointers.size()))).stream()
+            .filter(thread -> thread.message().revision().replies() != null) // none left since
+            .toList();
+    return new Slice<>(
+        page, pointers.size() > limit && !page.isEmpty() ? cursorAfter(page.getLast()) : null);
+  }
+
+  private static Pointer<Followed> followed(ResultSet row) throws SQLException {
+    long readSeq = row.getLong(3);
+    long unread = row.getLong(4);
+    return Pointer.read(row, 3, message -> new Followed(message, unread, readSeq));
   }
 
   @Override

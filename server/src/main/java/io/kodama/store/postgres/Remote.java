@@ -2,45 +2,50 @@ package io.kodama.store.postgres;
 
 import io.kodama.message.RoomId;
 import io.kodama.store.RemoteMessageStore;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What there is where plain messages lie in a store of their own. Statements about messages fall
- * into three kinds then:
+ * What there is where messages lie in a remote store. The database has a message only while
+ * something happens with it; it keeps the lists that lead to messages. So statements fall into
+ * three kinds:
  *
  * <ul>
- *   <li>Those about messages with which something happened, or that are more than their text, are
- *       the same as ever, because these have a row: changes and pins, threads, mentions, saved
- *       messages, files, edits in notices and in the search.
- *   <li>Those about any message have a counterpart in {@code plain.sql}: appending ({@link
- *       RemoteAppend}), pages and runs ({@link RemotePages}), the newest message of each room in a
- *       list, what is new for the search and what it found, notices ({@link RemoteNotices}),
- *       archives, what a person wrote, what is over ({@link RemoteRows} reads for all of them), and
- *       deleted rooms ({@link RemoteSweep}).
- *   <li>Those by which something begins to happen with a message are preceded by its way in ({@link
- *       RemoteArrivals}): the first change, answer, or follower, saving it, and files or edits that
- *       an import adds.
+ *   <li>Those that change a message, answer it or keep it for later are the same as ever. The
+ *       message comes in before ({@link RemoteArrivals}), and goes back a while after ({@link
+ *       RemoteDepartures}).
+ *   <li>Those that read a list are the same too, and may answer places without messages ({@link
+ *       Pointer}): threads and mentions.
+ *   <li>Those about any message have a counterpart in {@code remote.sql}: appending ({@link
+ *       RemoteAppend}), pages ({@link RemotePages}), changes ({@link RemoteChanges}), reactions
+ *       ({@link RemoteReactions}), notices ({@link RemoteNotices}), deleted rooms ({@link
+ *       RemoteSweep}), and the newest message of each room, the search, archives and retention
+ *       ({@link RemoteRows} reads for all of them).
  * </ul>
  *
  * @param store as its users may ask it: {@link #hurried} in a transaction
  * @param takesNew whether new messages go there too; else the database keeps them, and the store
  *     only has what is there already
+ * @param stay how long a message is in the database before it goes there
  * @param unsettled rooms above whose end there may be texts, since an append came to no commit
  */
 record Remote(
     PostgresDatabase database,
     RemoteMessageStore store,
     boolean takesNew,
+    Duration stay,
     RemoteNumbers numbers,
     RemotePace pace,
     Set<RoomId> unsettled) {
 
-  static Remote of(PostgresDatabase database, RemoteMessageStore store, boolean takesNew) {
+  static Remote of(
+      PostgresDatabase database, RemoteMessageStore store, boolean takesNew, Duration stay) {
     return new Remote(
         database,
         store,
         takesNew,
+        stay,
         new RemoteNumbers(takesNew),
         new RemotePace(),
         ConcurrentHashMap.newKeySet());
@@ -50,7 +55,7 @@ record Remote(
   Remote hurried() {
     RemoteMessageStore hurried =
         new HurriedRemoteStore(store, PostgresDatabase.PATIENCE_IN_TRANSACTION);
-    return new Remote(database, hurried, takesNew, numbers, pace, unsettled);
+    return new Remote(database, hurried, takesNew, stay, numbers, pace, unsettled);
   }
 
   RemoteRows rows() {
@@ -59,5 +64,13 @@ record Remote(
 
   RemoteArrivals arrivals() {
     return new RemoteArrivals(store);
+  }
+
+  RemoteChanges changes() {
+    return new RemoteChanges(this);
+  }
+
+  RemoteReactions reactions() {
+    return new RemoteReactions(database, store);
   }
 }

@@ -23,14 +23,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@link AppendBatch} does, where plain messages lie in a store of their own. On one
- * connection, used once.
+ * What {@link AppendBatch} does, where there is a remote store. On one connection, used once.
  *
  * <p>The rooms are locked first. Then it is known which drafts are messages already, here or there,
  * and which {@code seq} is next; the plain ones are put in their places there, and the commit ends
  * the rooms behind them. Whatever fails before it leaves nothing that anybody sees: what is there
  * above a room's end is replaced by the next batch, whose number is greater, and a write of this
- * one that arrives later still loses against it.
+ * one that arrives later still loses against it. Messages that are more than their text are stored
+ * in the database, with all that follows from them, and go there later ({@link RemoteDepartures}).
  */
 final class RemoteAppend {
 
@@ -44,7 +44,9 @@ final class RemoteAppend {
   private static final Sql MORE = Sql.together(DetailBatch.QUESTIONS, STATES);
   private static final Sql MORE_UNLESS_HELD = Sql.together(WAIT_HARDLY, MORE);
   private static final Sql ADVANCE = Sql.of("remote", "advance_rooms");
-  private static final Sql STORE = Sql.together(Sql.of("remote", "store_rows"), ADVANCE);
+  private static final Sql STORE = Sql.together(Sql.of("remote_moves", "store_rows"), ADVANCE);
+  private static final Sql STORE_FOR_NOW =
+      Sql.together(STORE, Sql.of("remote_moves", "expect_departures"));
   private static final Sql END = Sql.together(ADVANCE, Sql.of("messages", "commit"));
 
   private final Connection connection;
@@ -115,7 +117,7 @@ final class RemoteAppend {
             .map(State::draft)
             .toList();
     if (!fresh.isEmpty()) {
-      store(fresh, details, number);
+      store(fresh, withAnswered(details, drafts), number);
     }
     return AppendBatch.outcomes(all, decided);
   }
@@ -134,6 +136,20 @@ final class RemoteAppend {
     statement.setLongs("user_ids", drafts, draft -> draft.userId().value());
     statement.setUuids("client_ids", drafts, Draft::clientId);
     statement.setTimes("accepted", drafts, AppendBatch::timestamp);
+  }
+
+  /** The same once the messages are here that the drafts answer. */
+  private DetailBatch withAnswered(DetailBatch details, List<Draft> drafts) throws SQLException {
+    if (!remote.arrivals().bringIn(connection, details.unknown())) {
+      return details;
+    }
+    DetailBatch again = new DetailBatch(drafts);
+    try (Query statement = DetailBatch.QUESTIONS.on(connection)) {
+      statement.setLongs("locked_rooms", ends.keySet(), RoomId::value);
+      again.ask(statement);
+      again.read(statement.results());
+    }
+    return again;
   }
 
   /** Finds what is a message already. */
@@ -160,7 +176,6 @@ final class RemoteAppend {
 
   private void store(List<Draft> drafts, DetailBatch details, WriteNumber number)
       throws SQLException {
-    remote.arrivals().bringIn(connection, details.unknown()).forEach(details::note);
     List<Message> messages = new ArrayList<>(drafts.size());
     Map<RoomId, Message> first = new HashMap<>();
     Map<RoomId, Message> last = new HashMap<>();
@@ -187,7 +202,8 @@ final class RemoteAppend {
       written.accept(first.keySet());
       remote.store().put(number.value(), there);
     }
-    try (Query statement = (here.isEmpty() ? END : STORE).on(connection)) {
+    Sql storing = takesNew ? STORE_FOR_NOW : STORE;
+    try (Query statement = (here.isEmpty() ? END : storing).on(connection)) {
       if (!here.isEmpty()) {
         RemoteColumns.set(statement, here);
         statement.set("number", number.value());

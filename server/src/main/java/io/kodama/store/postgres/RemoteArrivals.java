@@ -2,32 +2,31 @@ package io.kodama.store.postgres;
 
 import io.kodama.message.Message;
 import io.kodama.message.RoomId;
+import io.kodama.store.GivenReaction;
 import io.kodama.store.MessagePlace;
 import io.kodama.store.RemoteMessageStore;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * How plain messages come out of their store and into the database, because something happens with
- * them: they are changed, answered, or kept for later. From then on they have a row there, and one
- * in {@code message_changes}, which says that they stay. Their texts are then erased in the store
- * ({@link RemoteSweep}).
+ * How messages come out of the remote store and into the database, because something is about to
+ * happen with them: they are changed, answered, or kept for later. They get the rows that they
+ * would have without that store, so every statement works on them as ever. Their copies are then
+ * erased ({@link RemoteSweep}), and after a while they go back ({@link RemoteDepartures}).
  */
 final class RemoteArrivals {
 
   private static final Sql LOCK = Sql.of("messages", "lock_rooms");
-  private static final Sql ENDS = Sql.of("remote", "ends_of_rooms");
-  private static final Sql BRING = Sql.of("remote", "bring_in");
-  private static final Sql KEEP = Sql.of("remote", "keep_rows");
+  private static final Sql ABSENT = Sql.of("remote_moves", "absent");
+  private static final Sql ROWS = Sql.of("remote_moves", "store_rows");
+  private static final Sql EXPECT = Sql.of("remote_moves", "expect_departures");
+
+  private static final Sql DETAILS =
+      Sql.together(Sql.of("remote_moves", "store_details"), Sql.of("changes", "write_reactions"));
 
   private final RemoteMessageStore store;
 
@@ -35,17 +34,10 @@ final class RemoteArrivals {
     this.store = store;
   }
 
-  /** Has messages stay in the database from now on, wherever they are. Locks their rooms. */
+  /** Has messages be in the database until the transaction ends. Locks their rooms. */
   void keep(Connection connection, Collection<Place> places) throws SQLException {
     lock(connection, places.stream().map(Place::room).collect(Collectors.toSet()));
-    Set<Place> missing = new HashSet<>(places);
-    try (Query statement = KEEP.on(connection)) {
-      Place.set(statement, "room_ids", "seqs", places);
-      statement
-          .all(row -> new Place(new RoomId(row.getLong(1)), row.getLong(2)))
-          .forEach(missing::remove);
-    }
-    bringIn(connection, missing);
+    bringIn(connection, places);
   }
 
   static void lock(Connection connection, Collection<RoomId> rooms) throws SQLException {
@@ -55,48 +47,58 @@ final class RemoteArrivals {
     }
   }
 
-  private record End(long seq, long number) {}
-
   /**
-   * Brings in what lies in places for which the database has no row. Their rooms are locked.
+   * Brings in those of some messages that are not here, and what begins their threads. Their rooms
+   * are locked.
    *
-   * @return those in which there is a message
+   * @return whether any came
    */
-  List<Message> bringIn(Connection connection, Collection<Place> places) throws SQLException {
-    if (places.isEmpty()) {
-      return List.of();
-    }
-    Map<RoomId, End> ends = new HashMap<>();
-    try (Query statement = ENDS.on(connection)) {
-      statement.setLongs(
-          "room_ids", places.stream().map(Place::room).collect(Collectors.toSet()), RoomId::value);
-      statement.all(
-          row -> ends.put(new RoomId(row.getLong(1)), new End(row.getLong(2), row.getLong(3))));
-    }
-    List<MessagePlace> there =
-        places.stream()
-            .filter(place -> place.seq() > 0 && ends.containsKey(place.room()))
-            .filter(place -> place.seq() <= Objects.requireNonNull(ends.get(place.room())).seq())
-            .map(place -> new MessagePlace(place.room(), place.seq()))
-            .toList();
-    List<Message> messages = there.isEmpty() ? List.of() : store.at(there);
+  boolean bringIn(Connection connection, Collection<Place> places) throws SQLException {
+    List<MessagePlace> absent = places.isEmpty() ? List.of() : absent(connection, places);
+    List<Message> messages = absent.isEmpty() ? List.of() : store.at(absent);
     if (!messages.isEmpty()) {
-      store(connection, messages, room -> Objects.requireNonNull(ends.get(room)).number());
+      admit(connection, messages);
+      try (Query statement = EXPECT.on(connection)) {
+        Place.set(statement, "room_ids", "seqs", messages.stream().map(Place::of).toList());
+        statement.update();
+      }
     }
-    return messages;
+    return !messages.isEmpty();
   }
 
-  /**
-   * Gives messages the rows by which they stay.
-   *
-   * @param numbers of the writes that will erase their places in the store
-   */
-  static void store(Connection connection, List<Message> messages, ToLongFunction<RoomId> numbers)
+  private static List<MessagePlace> absent(Connection connection, Collection<Place> places)
       throws SQLException {
-    try (Query statement = BRING.on(connection)) {
+    try (Query statement = ABSENT.on(connection)) {
+      Place.set(statement, "room_ids", "seqs", places);
+      return statement.all(Rows::place);
+    }
+  }
+
+  /** Gives rows to messages that have none. Their rooms are locked. */
+  void admit(Connection connection, List<Message> messages) throws SQLException {
+    long number = RemoteNumbers.next(connection);
+    try (Query statement = ROWS.on(connection)) {
       RemoteColumns.set(statement, messages);
-      statement.setLongs("numbers", messages, message -> numbers.applyAsLong(message.roomId()));
+      statement.set("number", number);
       statement.update();
     }
+    List<Message> detailed = messages.stream().filter(message -> !message.isPlain()).toList();
+    if (!detailed.isEmpty()) {
+      Map<MessagePlace, List<GivenReaction>> reactions = reactions(detailed);
+      try (Query statement = DETAILS.on(connection)) {
+        RemoteColumns.setDetails(statement, detailed);
+        RemoteColumns.setReactions(statement, reactions);
+        statement.run();
+      }
+    }
+  }
+
+  private Map<MessagePlace, List<GivenReaction>> reactions(List<Message> messages) {
+    List<MessagePlace> places =
+        messages.stream()
+            .filter(message -> message.revision().rev() > 0 && !message.isDeleted())
+            .map(MessagePlace::of)
+            .toList();
+    return places.isEmpty() ? Map.of() : store.reactions(places);
   }
 }

@@ -23,7 +23,8 @@ import java.util.function.LongSupplier;
  */
 final class RemoteLosses {
 
-  private static final Sql BEGINNING = Sql.of("remote", "beginning_of_room");
+  private static final Sql BEGINNING = Sql.of("remote_moves", "beginning_of_room");
+  private static final Sql MARK_DELETED = Sql.of("remote_moves", "mark_deleted");
 
   private static final UserId NOBODY = new UserId(Long.MAX_VALUE);
 
@@ -62,8 +63,12 @@ final class RemoteLosses {
           placeholder(place, follows ? Moment.of(placeholders.getLast()) : before(place)));
     }
     if (!placeholders.isEmpty()) {
-      long number = RemoteNumbers.next(connection);
-      RemoteArrivals.store(connection, placeholders, _ -> number);
+      remote.arrivals().admit(connection, placeholders);
+      try (Query statement = MARK_DELETED.on(connection)) {
+        statement.set("room_id", part.room().value());
+        statement.setLongs("seqs", placeholders, Message::seq);
+        statement.update();
+      }
       new ChangeBatch(connection, remote)
           .apply(placeholders.stream().map(message -> deletion(message, now)).toList());
     }

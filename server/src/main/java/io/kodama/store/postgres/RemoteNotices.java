@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** What notifications need of messages, where plain ones lie in a store of their own. */
+/** What notifications need of messages, where there is a remote store. */
 final class RemoteNotices {
 
   private static final Sql ROOMS = Sql.of("remote", "unread_rooms");

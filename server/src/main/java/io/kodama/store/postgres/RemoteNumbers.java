@@ -8,8 +8,8 @@ import java.util.WeakHashMap;
 import org.postgresql.PGConnection;
 
 /**
- * Numbers for writes to the store of plain messages: under a room's lock each is greater than all
- * that were ever taken there.
+ * Numbers for writes to the remote store: under a room's lock each is greater than all that were
+ * ever taken there.
  *
  * <p>A sequence alone does not promise that. What it gave to a transaction that never committed, it
  * may give again when the database has crashed, or was brought back from a backup, and what that

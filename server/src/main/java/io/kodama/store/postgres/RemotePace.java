@@ -1,10 +1,10 @@
 package io.kodama.store.postgres;
 
 /**
- * How many drafts one transaction takes to the store of plain messages. Rooms may be locked for a
- * few seconds only, and a store that has just come back is slow: what is too much for that time
- * would be tried again and again. So half as many are tried after a failure, and twice as many
- * after a success. Any thread; it does no harm when two speak at once.
+ * How many drafts one transaction takes to the remote store. Rooms may be locked for a few seconds
+ * only, and a store that has just come back is slow: what is too much for that time would be tried
+ * again and again. So half as many are tried after a failure, and twice as many after a success.
+ * Any thread; it does no harm when two speak at once.
  */
 final class RemotePace {
 

@@ -8,7 +8,7 @@ import io.kodama.store.RoomHead;
 import io.kodama.store.postgres.Part.Asked;
 import java.util.List;
 
-/** Pages of history where plain messages lie in a store of their own. */
+/** Pages of history where there is a remote store. */
 final class RemotePages {
 
   private final RemoteRows rows;

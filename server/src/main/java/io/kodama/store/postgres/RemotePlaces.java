@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds a message by its id among the rooms of somebody. No index has the ids of plain messages,
- * but they are ordered by time: in each room they grow with {@code seq}, give or take what the
- * clocks of two servers are apart, and what a batch waited for the room.
+ * Finds a message by its id among the rooms of somebody. No index has the ids of those in the
+ * remote store, but they are ordered by time: in each room they grow with {@code seq}, give or take
+ * what the clocks of two servers are apart, and what a batch waited for the room.
  *
  * <p>So the place is narrowed down in many rooms at once, those in which people wrote last first,
  * in as many steps as the longest has digits in binary. Where that ends near the wanted moment, all

@@ -20,12 +20,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Messages where plain ones lie in a store of their own: the one place that puts both together.
+ * Messages where there is a remote store: the one place that puts both together.
  *
  * <p>The database is asked first: where the room ends, and what it has of a part. Since no {@code
- * seq} is missing, the other places of the part are plain and lie in the store. A message may move
- * between the two questions; then it is in neither answer, and both are asked again. What is in
- * both is read from the database.
+ * seq} is missing, the other places of the part lie in the store. A message may move between the
+ * two questions; then it is in neither answer, and both are asked again. What is in both is read
+ * from the database.
  */
 final class RemoteRows {
 
@@ -33,7 +33,7 @@ final class RemoteRows {
   private static final int NUMBER = Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS + 3;
 
   /** A message moves once in a long while. */
-  private static final int ATTEMPTS = 5;
+  static final int ATTEMPTS = 5;
 
   /** So many messages of a room are cheaper to read as a run than one by one. */
   private static final int RUN = 200;

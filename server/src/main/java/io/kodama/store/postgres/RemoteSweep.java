@@ -4,24 +4,34 @@ import io.kodama.message.Message;
 import io.kodama.message.RoomId;
 import io.kodama.store.MessagePlace;
 import io.kodama.store.RemoteMessageStore;
+import io.kodama.store.RoomHead;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Removes from the store of plain messages what must not lie there any more: texts that have come
- * into the database, where they may be edited or deleted, texts that never became messages, and
- * deleted rooms. A step at a time, for the {@link Sweeper}; what a crash interrupts is done again.
+ * Removes from the remote store what must not lie there any more: texts that have come into the
+ * database, where they may be edited or deleted, texts that never became messages, and deleted
+ * rooms; and has messages go there whose stay in the database is over. A step at a time, for the
+ * {@link Sweeper}; what a crash interrupts is done again.
  */
 final class RemoteSweep {
 
+  private static final Sql ANNOUNCED = Sql.of("remote", "left_announcements");
+  private static final Sql NUMBER = Sql.of("remote", "number_announcements");
   private static final Sql TAKE = Sql.of("remote", "take_erasures");
   private static final Sql NEXT_ROOM = Sql.of("remote", "next_deleted_room");
   private static final Sql ENDS = Sql.of("remote", "ends_of_rooms");
   private static final Sql HOLD = Sql.of("remote", "hold_removed");
-  private static final Sql FORGET_IMPORTED = Sql.of("remote", "forget_imported");
   private static final Sql FORGET_FOLLOWERS = Sql.of("remote", "forget_followers");
+
+  /** What else the database has of messages that lie there. */
+  private static final List<Sql> FORGET_SOME =
+      List.of(
+          Sql.of("remote", "forget_details"),
+          Sql.of("remote", "forget_mentions"),
+          Sql.of("remote", "forget_imported"));
 
   /** Few enough that each transaction is over long before its session would be ended. */
   private static final int PLACES_AT_ONCE = 1_000;
@@ -41,9 +51,32 @@ final class RemoteSweep {
 
   /** Whether there may be more to do. */
   boolean step() {
+    numberAnnouncements();
     boolean texts = database.transact("erase texts that are here now", this::erase);
     boolean rests = settleRooms();
-    return sweepRoom() || texts || rests;
+    boolean departures = new RemoteDepartures(remote).step();
+    return sweepRoom() || texts || rests || departures;
+  }
+
+  /** Has erased what may lie there of messages that failed to move. */
+  private void numberAnnouncements() {
+    database.transact(
+        "look after moves that did not happen",
+        connection -> {
+          List<RoomId> rooms;
+          try (Query statement = ANNOUNCED.on(connection)) {
+            statement.set("limit", ROOMS_AT_ONCE);
+            rooms = statement.all(row -> new RoomId(row.getLong(1)));
+          }
+          if (rooms.isEmpty()) {
+            return 0;
+          }
+          RemoteArrivals.lock(connection, rooms);
+          try (Query statement = NUMBER.on(connection)) {
+            statement.setLongs("room_ids", rooms, RoomId::value);
+            return statement.update();
+          }
+        });
   }
 
   /** Erases what failed to become messages, before it can lie there for long. */
@@ -89,7 +122,7 @@ final class RemoteSweep {
 
   /**
    * The greatest of their numbers does for all: who puts a message into such a place later takes it
-   * off this list first, and its own number afterwards.
+   * off this list first, and its own number afterwards ({@link RemoteDepartures}).
    */
   boolean erase(Connection connection) throws SQLException {
     List<Erasure> erasures;
@@ -112,10 +145,10 @@ final class RemoteSweep {
   /**
    * A deleted room.
    *
-   * @param end its last place
+   * @param end where it stood last
    * @param heldSeq up to where it was looked through for what a legal hold keeps
    */
-  private record Gone(RoomId room, long end, long heldSeq, boolean areHolds) {}
+  private record Gone(RoomId room, RoomHead end, long heldSeq, boolean areHolds) {}
 
   private boolean sweepRoom() {
     Optional<Gone> next = database.transact("remove messages of a deleted room", this::removeSome);
@@ -136,15 +169,15 @@ final class RemoteSweep {
               row ->
                   new Gone(
                       new RoomId(row.getLong(1)),
-                      row.getLong(2),
-                      row.getLong(3),
-                      row.getBoolean(4)));
+                      new RoomHead(row.getLong(2), row.getLong(3)),
+                      row.getLong(4),
+                      row.getBoolean(5)));
     }
     if (next.isEmpty()) {
       return next;
     }
     Gone gone = next.get();
-    if (gone.areHolds() && gone.heldSeq() < gone.end()) {
+    if (gone.areHolds() && gone.heldSeq() < gone.end().seq()) {
       hold(connection, gone);
       return next;
     }
@@ -155,7 +188,7 @@ final class RemoteSweep {
   }
 
   private void hold(Connection connection, Gone gone) throws SQLException {
-    long upTo = Math.min(gone.end(), gone.heldSeq() + PLACES_AT_ONCE);
+    long upTo = Math.min(gone.end().seq(), gone.heldSeq() + PLACES_AT_ONCE);
     List<Message> messages = remote.hurried().store().run(gone.room(), gone.heldSeq() + 1, upTo);
     try (Query statement = HOLD.on(connection)) {
       statement.set("room_id", gone.room().value());
@@ -171,16 +204,20 @@ final class RemoteSweep {
       statement.set("room_id", room.value());
       statement.update();
     }
-    try (Query statement = FORGET_IMPORTED.on(connection)) {
-      statement.set("room_id", room.value());
-      statement.set("limit", PLACES_AT_ONCE);
-      return statement.update() == PLACES_AT_ONCE;
+    boolean isMore = false;
+    for (Sql sql : FORGET_SOME) {
+      try (Query statement = sql.on(connection)) {
+        statement.set("room_id", room.value());
+        statement.set("limit", PLACES_AT_ONCE);
+        isMore |= statement.update() >= PLACES_AT_ONCE;
+      }
     }
+    return isMore;
   }
 
   /** Outside a transaction, as it may take a while. */
   private void forget(Gone gone) {
-    if (gone.end() > 0) {
+    if (gone.end().seq() > 0) {
       long number = database.transact("number the end of a room", RemoteNumbers::next);
       remote.store().forget(number, gone.room(), gone.end());
     }

@@ -12,17 +12,22 @@ import org.jspecify.annotations.Nullable;
  * A row of a question about a room's messages. It says where the room stood too; there is one even
  * when there is no message.
  */
-record RoomRow(@Nullable Message message, RoomHead head) {
+record RoomRow(@Nullable Pointer<Message> pointer, RoomHead head) {
 
   static RoomRow read(ResultSet row) throws SQLException {
     row.getLong(2);
-    Message message = row.wasNull() ? null : Rows.changedMessage(row);
+    Pointer<Message> pointer = row.wasNull() ? null : Pointer.read(row, 0, message -> message);
     int head = Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS;
-    return new RoomRow(message, new RoomHead(row.getLong(head + 2), row.getLong(head + 1)));
+    return new RoomRow(pointer, new RoomHead(row.getLong(head + 2), row.getLong(head + 1)));
   }
 
+  /** Those that the database has. */
   static List<Message> messages(List<RoomRow> rows) {
-    return rows.stream().map(RoomRow::message).filter(Objects::nonNull).toList();
+    return pointers(rows).stream().map(Pointer::message).filter(Objects::nonNull).toList();
+  }
+
+  static List<Pointer<Message>> pointers(List<RoomRow> rows) {
+    return rows.stream().map(RoomRow::pointer).filter(Objects::nonNull).toList();
   }
 
   /** 0 for a room that is gone. */

@@ -8,6 +8,7 @@ import io.kodama.message.RoomId;
 import io.kodama.message.RoomType;
 import io.kodama.message.UserId;
 import io.kodama.store.Listed;
+import io.kodama.store.MessagePlace;
 import io.kodama.store.Standing;
 import io.kodama.store.UserStore.User;
 import java.sql.ResultSet;
@@ -67,6 +68,10 @@ final class Rows {
   /** The same in a list, with its place there as the second column. */
   static Listed listed(ResultSet row) throws SQLException {
     return new Listed(changedMessage(row, 1), row.getLong(2));
+  }
+
+  static MessagePlace place(ResultSet row) throws SQLException {
+    return new MessagePlace(new RoomId(row.getLong(1)), row.getLong(2));
   }
 
   static Room room(ResultSet row) throws SQLException {

@@ -62,7 +62,7 @@ final class SelectedPages {
               }
             },
             found -> RoomRow.isAt(found, known));
-    List<Message> messages = RoomRow.messages(rows);
+    List<Message> messages = Pointer.follow(database, RoomRow.pointers(rows));
     boolean hasMore = messages.size() > limit;
     List<Message> page = new ArrayList<>(hasMore ? messages.subList(0, limit) : messages);
     if (bounds.newest()) {

@@ -6,7 +6,7 @@ import io.kodama.store.MemoryRemoteMessageStore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
-/** What holds of answers holds where plain messages lie in a store of their own. */
+/** What holds of answers holds where there is a remote store. */
 class AnswersWithRemoteIT extends AnswersContractTest {
 
   private static StoreFixture store;

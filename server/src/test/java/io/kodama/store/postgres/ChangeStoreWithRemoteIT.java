@@ -5,7 +5,7 @@ import io.kodama.store.MemoryRemoteMessageStore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
-/** What holds of changes holds where plain messages lie in a store of their own. */
+/** What holds of changes holds where there is a remote store. */
 class ChangeStoreWithRemoteIT extends ChangeStoreContractTest {
 
   private static StoreFixture store;

@@ -3,15 +3,17 @@ package io.kodama.store.postgres;
 import io.kodama.message.Message;
 import io.kodama.message.MessageKey;
 import io.kodama.message.RoomId;
+import io.kodama.store.GivenReaction;
 import io.kodama.store.MessagePlace;
 import io.kodama.store.RemoteMessageStore;
+import io.kodama.store.RoomHead;
 import io.kodama.store.StoreUnavailableException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** A store of plain messages whose writes can be made to fail, or to arrive late. */
+/** A remote store whose writes can be made to fail, or to arrive late. */
 final class FailingRemoteMessageStore implements RemoteMessageStore {
 
   private enum Next {
@@ -24,6 +26,8 @@ final class FailingRemoteMessageStore implements RemoteMessageStore {
   private final RemoteMessageStore store;
   private Next next = Next.WORKS;
   private Runnable held = () -> {};
+  private boolean holdsErasure;
+  private int changesAsked;
   private int most = Integer.MAX_VALUE;
 
   FailingRemoteMessageStore(RemoteMessageStore store) {
@@ -45,7 +49,16 @@ final class FailingRemoteMessageStore implements RemoteMessageStore {
     next = Next.IS_HELD;
   }
 
-  void letPutArrive() {
+  /** The same for the next erasure. */
+  void holdErasure() {
+    holdsErasure = true;
+  }
+
+  int changesAsked() {
+    return changesAsked;
+  }
+
+  void letArrive() {
     held.run();
   }
 
@@ -55,16 +68,17 @@ final class FailingRemoteMessageStore implements RemoteMessageStore {
   }
 
   @Override
-  public void put(long number, List<Message> messages) {
+  public void put(
+      long number, List<Message> messages, Map<MessagePlace, List<GivenReaction>> reactions) {
     if (messages.size() > most) {
       throw new StoreUnavailableException("too much at once", new IllegalStateException());
     }
     Next now = next;
     next = Next.WORKS;
     if (now == Next.IS_HELD) {
-      held = () -> store.put(number, messages);
+      held = () -> store.put(number, messages, reactions);
     } else {
-      store.put(number, messages);
+      store.put(number, messages, reactions);
     }
     if (now == Next.HANGS) {
       hang();
@@ -93,17 +107,33 @@ final class FailingRemoteMessageStore implements RemoteMessageStore {
   }
 
   @Override
+  public Map<MessagePlace, List<GivenReaction>> reactions(Collection<MessagePlace> places) {
+    return store.reactions(places);
+  }
+
+  @Override
+  public List<Changed> changes(RoomId room, long afterRev, long toRev) {
+    changesAsked++;
+    return store.changes(room, afterRev, toRev);
+  }
+
+  @Override
   public List<Message> find(Collection<MessageKey> keys, Map<RoomId, Long> ends) {
     return store.find(keys, ends);
   }
 
   @Override
   public void erase(long number, Collection<MessagePlace> places) {
+    if (holdsErasure) {
+      holdsErasure = false;
+      held = () -> store.erase(number, places);
+      throw new StoreUnavailableException("no answer", new IllegalStateException());
+    }
     store.erase(number, places);
   }
 
   @Override
-  public void forget(long number, RoomId room, long end) {
+  public void forget(long number, RoomId room, RoomHead end) {
     store.forget(number, room, end);
   }
 

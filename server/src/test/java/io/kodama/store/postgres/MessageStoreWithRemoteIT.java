@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.kodama.store.MemoryRemoteMessageStore;
 import org.junit.jupiter.api.BeforeAll;
 
-/** What holds of messages holds where plain ones lie in a store of their own. */
+/** What holds of messages holds where there is a remote store. */
 class MessageStoreWithRemoteIT extends PostgresMessageStoreIT {
 
   @BeforeAll

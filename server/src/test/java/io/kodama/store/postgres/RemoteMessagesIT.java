@@ -39,12 +39,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What is particular where plain messages lie in a store of their own. */
+/** What is particular where there is a remote store. */
 class RemoteMessagesIT {
 
   private final MemoryRemoteMessageStore remote = new MemoryRemoteMessageStore();
   private final FailingRemoteMessageStore failing = new FailingRemoteMessageStore(remote);
-  private final DbConfig config = TestPostgres.emptyDatabase();
+  private final DbConfig config = TestPostgres.databaseWithSchema();
   private final StoreFixture store = open();
   private final UserId ann = store.user();
   private final UserId bob = store.user();
@@ -58,7 +58,7 @@ class RemoteMessagesIT {
   private StoreFixture open() {
     PostgresDatabase database = new PostgresDatabase(config);
     database.migrate();
-    database.keepMessagesIn(failing, true);
+    database.keepMessagesIn(failing, true, Duration.ofMinutes(1));
     return new StoreFixture(database);
   }
 
@@ -81,23 +81,13 @@ class RemoteMessagesIT {
     while (sweep.step()) {}
   }
 
-  private long count(String question) {
-    return store.database.autocommit(
-        "count",
-        connection -> {
-          try (Query statement = Sql.parse(question).on(connection)) {
-            return statement.one(row -> row.getLong(1)).orElseThrow();
-          }
-        });
-  }
-
   @Test
-  void shouldKeepPlainMessagesThereAndTheOthersHere() {
+  void shouldKeepPlainMessagesThereAtOnceAndTheOthersHereAtFirst() {
     Message first = store.send(room, ann, "plain");
     Message second = stored(store.messages.append(List.of(quiet(room, ann, "quiet"))).getFirst());
 
     assertThat(remote.all()).containsExactly(first);
-    assertThat(count("SELECT seq FROM messages")).isEqualTo(2);
+    assertThat(store.count("SELECT seq FROM messages")).isEqualTo(2);
     assertThat(history()).containsExactly(first, second);
   }
 
@@ -209,7 +199,7 @@ class RemoteMessagesIT {
         .isInstanceOf(StoreUnavailableException.class);
     Message other = store.send(room, bob, "meanwhile");
 
-    failing.letPutArrive();
+    failing.letArrive();
 
     assertThat(history()).containsExactly(other);
   }
@@ -221,7 +211,7 @@ class RemoteMessagesIT {
     failing.failAfterPut();
     assertThatThrownBy(() -> store.send(room, ann, "lost"))
         .isInstanceOf(StoreUnavailableException.class);
-    count("SELECT setval('plain_writes', 1)");
+    store.count("SELECT setval('remote_writes', 1)");
 
     try (StoreFixture next = open()) {
       next.ids.set(1_000_000);
@@ -234,7 +224,7 @@ class RemoteMessagesIT {
   /** What was written after the backup lies there still, above the ends that rooms have again. */
   @Test
   void shouldNumberWritesOnwardsAfterABackupWasBroughtBack() {
-    long epoch = count("SELECT next_plain_write()") / 1_000;
+    long epoch = store.count("SELECT next_remote_write()") / 1_000;
     for (int session = 0; session < 5; session++) {
       try (StoreFixture other = open()) {
         other.ids.set(1_000_000L * (session + 1));
@@ -242,9 +232,9 @@ class RemoteMessagesIT {
       }
     }
     store.send(room, ann, "forgotten");
-    count("SELECT setval('plain_writes', 1)");
-    count(
-        "WITH e AS (UPDATE installation SET value = '%d' WHERE key = 'plain.epoch'), r AS (UPDATE rooms SET last_seq = 0) SELECT 1"
+    store.count("SELECT setval('remote_writes', 1)");
+    store.count(
+        "WITH e AS (UPDATE installation SET value = '%d' WHERE key = 'remote.epoch'), r AS (UPDATE rooms SET last_seq = 0) SELECT 1"
             .formatted(epoch));
 
     try (StoreFixture next = open()) {
@@ -265,8 +255,8 @@ class RemoteMessagesIT {
     sweep();
 
     assertThat(remote.all()).isEmpty();
-    assertThat(count("SELECT count(*) FROM messages WHERE content LIKE 'secret%'")).isZero();
-    assertThat(count("SELECT count(*) FROM plain_erasures")).isZero();
+    assertThat(store.count("SELECT count(*) FROM messages WHERE content LIKE 'secret%'")).isZero();
+    assertThat(store.count("SELECT count(*) FROM remote_erasures")).isZero();
     assertThat(history())
         .extracting(Message::content)
         .containsExactly(Message.DELETED_CONTENT, "harmless");
@@ -318,7 +308,7 @@ class RemoteMessagesIT {
 
     assertThat(new PostgresSavedStore(store.database).unsave(bob, message.messageId())).isTrue();
 
-    assertThat(count("SELECT count(*) FROM messages")).isZero();
+    assertThat(store.count("SELECT count(*) FROM messages")).isZero();
   }
 
   @Test
@@ -380,8 +370,8 @@ class RemoteMessagesIT {
     sweep();
 
     assertThat(remote.all()).isEmpty();
-    assertThat(count("SELECT count(*) FROM messages")).isZero();
-    assertThat(count("SELECT count(*) FROM deleted_rooms")).isZero();
+    assertThat(store.count("SELECT count(*) FROM messages")).isZero();
+    assertThat(store.count("SELECT count(*) FROM deleted_rooms")).isZero();
     assertThat(
             new PostgresArchiveStore(store.database).wordings(holds.holds().getFirst(), 0).items())
         .extracting(ArchiveStore.Wording::content)
@@ -398,6 +388,6 @@ class RemoteMessagesIT {
       assertThat(other.needsRemoteStore()).isTrue();
       assertThat(other.transact("sweep", Sweeper::sweepRoom)).isFalse();
     }
-    assertThat(count("SELECT count(*) FROM deleted_rooms")).isEqualTo(1);
+    assertThat(store.count("SELECT count(*) FROM deleted_rooms")).isEqualTo(1);
   }
 }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.message.Draft;
 import io.kodama.message.Message;
+import io.kodama.message.Placement;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
@@ -102,7 +103,7 @@ class RemoteMovesIT {
   }
 
   @Test
-  void shouldMoveWhatIsPlainThereAndBackWithoutATrace() {
+  void shouldMoveAllButWhatIsSavedThereAndBackWithoutATrace() {
     List<Draft> drafts =
         IntStream.range(0, 2_500).mapToObj(i -> draft(room, ann, "m" + i)).toList();
     store.messages.append(drafts);
@@ -112,20 +113,20 @@ class RemoteMovesIT {
     new PostgresSavedStore(store.database).save(ann, elsewhere.messageId());
     new PostgresHoldStore(store.database).hold(room, "case 1", Actor.OPERATOR, NOW);
     List<Message> before = history(room);
-    store.database.keepMessagesIn(remote, true);
+    store.database.keepMessagesIn(remote, true, Duration.ofMinutes(1));
 
-    assertThat(moves.left(Way.OUT)).isEqualTo(2_499);
-    assertThat(moveAll(Way.OUT)).isEqualTo(2_499);
+    assertThat(moves.left(Way.OUT)).isEqualTo(2_500);
+    assertThat(moveAll(Way.OUT)).isEqualTo(2_500);
     assertThat(moves.left(Way.OUT)).isZero();
-    assertThat(moves.left(Way.BACK)).isEqualTo(2_499);
-    assertThat(remote.all()).hasSize(2_499);
+    assertThat(moves.left(Way.BACK)).isEqualTo(2_500);
+    assertThat(remote.all()).hasSize(2_500);
     assertThat(history(room)).isEqualTo(before);
     assertThat(history(other)).containsExactly(elsewhere);
     assertThat(store.messages.append(drafts.subList(0, 20)))
         .hasOnlyElementsOfType(AppendOutcome.Duplicate.class);
     assertThat(lost()).isEmpty();
 
-    assertThat(moveAll(Way.BACK)).isEqualTo(2_499);
+    assertThat(moveAll(Way.BACK)).isEqualTo(2_500);
     assertThat(moveAll(Way.BACK)).isZero();
     assertThat(moves.left(Way.BACK)).isZero();
     assertThat(history(room)).isEqualTo(before);
@@ -136,16 +137,7 @@ class RemoteMovesIT {
     moveAll(Way.OUT);
     sweep();
     assertThat(history(room)).isEqualTo(before);
-    assertThat(
-            store.database.<Long>autocommit(
-                "count",
-                connection -> {
-                  try (Query count =
-                      Sql.parse("SELECT count(*) FROM held_messages").on(connection)) {
-                    return count.one(row -> row.getLong(1)).orElseThrow();
-                  }
-                }))
-        .isZero();
+    assertThat(store.count("SELECT count(*) FROM held_messages")).isZero();
   }
 
   /** Else its text would stay there when it is deleted here. */
@@ -153,7 +145,7 @@ class RemoteMovesIT {
   void shouldLeaveNoCopyOfWhatFailedToMove() {
     Message message = store.send(room, ann, "secret");
     FailingRemoteMessageStore failing = new FailingRemoteMessageStore(remote);
-    store.database.keepMessagesIn(failing, true);
+    store.database.keepMessagesIn(failing, true, Duration.ofMinutes(1));
     moveAll(Way.OUT);
     moveAll(Way.BACK);
     failing.failAfterPut();
@@ -161,6 +153,7 @@ class RemoteMovesIT {
     assertThat(remote.all()).containsExactly(message);
 
     change(room, message.seq(), ann, new Change.Delete());
+    store.letPass(Duration.ofSeconds(5));
     sweep();
 
     assertThat(remote.all()).isEmpty();
@@ -169,7 +162,7 @@ class RemoteMovesIT {
 
   @Test
   void shouldSayWhichMessagesAreLost() {
-    store.database.keepMessagesIn(remote, true);
+    store.database.keepMessagesIn(remote, true, Duration.ofMinutes(1));
     IntStream.range(0, 5).forEach(i -> store.send(room, ann, "m" + i));
 
     remote.erase(Long.MAX_VALUE, List.of(new MessagePlace(room, 3)));
@@ -179,7 +172,7 @@ class RemoteMovesIT {
 
   @Test
   void shouldMakeARoomWholeAgainByGivingUpWhatIsLost() {
-    store.database.keepMessagesIn(remote, true);
+    store.database.keepMessagesIn(remote, true, Duration.ofMinutes(1));
     store.messages.append(
         IntStream.range(0, 1_200).mapToObj(i -> draft(room, ann, "m" + i)).toList());
     List<Message> before = history(room);
@@ -212,6 +205,30 @@ class RemoteMovesIT {
     }
   }
 
+  /** Their rows in the list of the thread are left, and so are answers that are lost too. */
+  @Test
+  void shouldGiveUpAThreadThatIsLost() {
+    store.database.keepMessagesIn(remote, true, Duration.ZERO);
+    store.send(room, ann, "thread");
+    Placement answer = new Placement(null, 1L, false, false);
+    for (int i = 0; i < 3; i++) {
+      store.messages.append(
+          List.of(new Draft(room, ann, UUID.randomUUID(), "text", "answer", NOW, null, answer)));
+    }
+    change(room, 2, ann, new Change.Delete());
+    sweep();
+    remote.erase(
+        Long.MAX_VALUE,
+        LongStream.rangeClosed(1, 3).mapToObj(seq -> new MessagePlace(room, seq)).toList());
+
+    assertThat(giveUpAll()).isEqualTo(3);
+
+    assertThat(history(room))
+        .extracting(Message::isDeleted)
+        .containsExactly(true, true, true, false);
+    assertThat(history(room).getFirst().revision().replies().count()).isEqualTo(1);
+  }
+
   /** With ids of a much later day. */
   private int giveUpAll() {
     AtomicLong ids = new AtomicLong(Long.MAX_VALUE / 2);
@@ -230,7 +247,7 @@ class RemoteMovesIT {
         "add some microseconds",
         Sql.parse("UPDATE messages SET accepted_at = accepted_at + interval '456 microseconds'"),
         _ -> {});
-    store.database.keepMessagesIn(remote, true);
+    store.database.keepMessagesIn(remote, true, Duration.ofMinutes(1));
 
     assertThat(moveAll(Way.OUT)).isEqualTo(1);
 
@@ -240,7 +257,7 @@ class RemoteMovesIT {
   /** A server that was told otherwise may go on for weeks. */
   @Test
   void shouldPutNoMoreThereOnceMessagesAreBroughtBack() {
-    store.database.keepMessagesIn(remote, true);
+    store.database.keepMessagesIn(remote, true, Duration.ofMinutes(1));
     store.send(room, ann, "there");
     assertThat(remote.all()).hasSize(1);
 
@@ -261,7 +278,7 @@ class RemoteMovesIT {
 
   @Test
   void shouldWaitForThoseWhoMayStillPutMessagesThere() throws Exception {
-    store.database.keepMessagesIn(remote, true);
+    store.database.keepMessagesIn(remote, true, Duration.ofMinutes(1));
     store.send(room, ann, "there");
     CompletableFuture<Void> isLocked = new CompletableFuture<>();
     CompletableFuture<Void> mayCommit = new CompletableFuture<>();
@@ -289,7 +306,7 @@ class RemoteMovesIT {
   @Test
   void shouldLetWhatMovedExpire() {
     store.send(room, ann, "old");
-    store.database.keepMessagesIn(remote, true);
+    store.database.keepMessagesIn(remote, true, Duration.ofMinutes(1));
     moveAll(Way.OUT);
     PostgresRetentionStore retention = new PostgresRetentionStore(store.database);
     Instant later = NOW.plus(Duration.ofDays(3));
@@ -309,7 +326,7 @@ class RemoteMovesIT {
         of ->
             store.messages.append(
                 IntStream.range(0, 300).mapToObj(i -> draft(of, ann, "old " + i)).toList()));
-    store.database.keepMessagesIn(remote, true);
+    store.database.keepMessagesIn(remote, true, Duration.ofMinutes(1));
     AtomicBoolean writing = new AtomicBoolean(true);
     Map<MessagePlace, String> contents = new ConcurrentHashMap<>();
     rooms.forEach(of -> history(of).forEach(m -> contents.put(MessagePlace.of(m), m.content())));
@@ -328,6 +345,7 @@ class RemoteMovesIT {
                 while (writing.get()) {
                   moveAll(Way.OUT);
                   moveAll(Way.BACK);
+                  store.letPass(Duration.ofMinutes(1));
                   sweep();
                 }
               });

@@ -3,7 +3,7 @@ package io.kodama.store.postgres;
 import io.kodama.store.MemoryRemoteMessageStore;
 import org.junit.jupiter.api.BeforeAll;
 
-/** What holds of rooms holds where plain messages lie in a store of their own. */
+/** What holds of rooms holds where there is a remote store. */
 class RoomStoreWithRemoteIT extends PostgresRoomStoreIT {
 
   @BeforeAll

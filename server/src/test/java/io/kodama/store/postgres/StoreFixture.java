@@ -10,6 +10,7 @@ import io.kodama.store.ChangeStoreContractTest;
 import io.kodama.store.RemoteMessageStore;
 import io.kodama.store.RoomStore.NewRoom;
 import io.kodama.store.UserStore.NewUser;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -53,10 +54,10 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
     files = new PostgresFileStore(database);
   }
 
-  /** With plain messages in a store of their own. */
+  /** With a remote store, to which all that can go moves before each call of a contract. */
   public static StoreFixture withRemote(RemoteMessageStore remote) {
     StoreFixture store = new StoreFixture();
-    store.database.keepMessagesIn(remote, true);
+    store.database.keepMessagesIn(remote, true, Duration.ZERO);
     return store;
   }
 
@@ -67,27 +68,61 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
 
   @Override
   public PostgresRoomStore rooms() {
+    moveWhatIsDue();
     return rooms;
   }
 
   @Override
   public PostgresMessageStore messages() {
+    moveWhatIsDue();
     return messages;
   }
 
   @Override
   public PostgresChangeStore changes() {
+    moveWhatIsDue();
     return changes;
   }
 
   @Override
   public PostgresFileStore files() {
+    moveWhatIsDue();
     return files;
   }
 
   @Override
   public long newId() {
     return ids.incrementAndGet();
+  }
+
+  private void moveWhatIsDue() {
+    Remote remote = database.remote();
+    if (remote != null) {
+      new RemoteDepartures(remote).step();
+    }
+  }
+
+  /** For messages that are to move, and for moves that were announced. */
+  void letPass(Duration time) {
+    for (String table : List.of("remote_departures", "remote_erasures")) {
+      database.write(
+          "let time pass",
+          Sql.parse(
+              "UPDATE %s SET since = since - interval '%d seconds'"
+                  .formatted(table, time.toSeconds())),
+          _ -> {});
+    }
+  }
+
+  /** The number that a statement answers. */
+  long count(String question) {
+    return database.autocommit(
+        "count",
+        connection -> {
+          try (Query statement = Sql.parse(question).on(connection)) {
+            return statement.one(row -> row.getLong(1)).orElseThrow();
+          }
+        });
   }
 
   List<UserId> users(int count) {

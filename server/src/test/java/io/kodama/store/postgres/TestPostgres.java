@@ -87,20 +87,25 @@ public final class TestPostgres {
 
   /**
    * A database of its own with the schema; the caller closes it. With {@code -Dkodama.test.remote}
-   * plain messages lie in a store of their own, so that whatever is tested is tested so.
+   * messages lie in a remote store, so that whatever is tested is tested so.
    */
   public static PostgresDatabase migrated() {
     PostgresDatabase database = withoutRemote();
     if (System.getProperty("kodama.test.remote") != null) {
-      database.keepMessagesIn(new MemoryRemoteMessageStore(), true);
+      database.keepMessagesIn(new MemoryRemoteMessageStore(), true, Duration.ZERO);
     }
     return database;
   }
 
   /** The same for tests of what lies in the database itself. */
   static PostgresDatabase withoutRemote() {
-    PostgresDatabase database = new PostgresDatabase(create(nextName(), Template.NAME));
+    PostgresDatabase database = new PostgresDatabase(databaseWithSchema());
     database.migrate();
     return database;
+  }
+
+  /** A database of its own with the schema, for those who open it more than once. */
+  static DbConfig databaseWithSchema() {
+    return create(nextName(), Template.NAME);
   }
 }

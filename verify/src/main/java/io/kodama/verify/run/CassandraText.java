@@ -64,7 +64,7 @@ record CassandraText(StoreText database, int port) {
     long deadline = System.nanoTime() + TO_ERASE.toNanos();
     try (Connection connection = database.connect();
         PreparedStatement left =
-            connection.prepareStatement("SELECT EXISTS (SELECT FROM plain_erasures)")) {
+            connection.prepareStatement("SELECT EXISTS (SELECT FROM remote_erasures)")) {
       boolean isLeft = true;
       while (isLeft && System.nanoTime() - deadline < 0) {
         try (ResultSet row = left.executeQuery()) {

@@ -17,6 +17,8 @@ final class Settings {
           "limits.signals-per-second", "1000000",
           // Nobody takes a backup, and the end of a run does not wait for an hour.
           "files.removed-ttl", "5s",
+          // Where there is one: faults meet messages on their way there and back.
+          "cassandra.move-after", "1s",
           // More than workers, so that faults move them from one to another.
           "ingest.partitions", "8");
 
