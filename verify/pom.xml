@@ -78,6 +78,9 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <excludedGroups>${left.out}</excludedGroups>
+          <systemPropertyVariables>
+            <kodama.cassandra.lib>${project.basedir}/../deploy/cassandra/target/lib</kodama.cassandra.lib>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>

@@ -11,3 +11,6 @@ commitlog_sync: batch
 concurrent_writes: 64
 # Each new message is looked for among its room's client ids, and the node reads through so much of them for it.
 column_index_size: 1KiB
+# It finds the place sooner with the indexes of Cassandra 5.
+storage_compatibility_mode: NONE
+sstable: {selected_format: bti}

@@ -68,7 +68,7 @@ x-settings: &settings
   KODAMA_FILES_S3_BUCKET: kodama-files
   KODAMA_FILES_S3_ACCESS_KEY_FILE: /secrets/s3-access-key
   KODAMA_FILES_S3_SECRET_KEY_FILE: /secrets/s3-secret-key
-  # Where most messages lie, if it is said in .env; otherwise in PostgreSQL.
+  # Where the messages lie, if it is said in .env; otherwise in PostgreSQL.
   KODAMA_CASSANDRA_NODES: ${KODAMA_CASSANDRA_NODES:-}
   # Nginx: nobody else reaches the servers.
   KODAMA_HTTP_TRUSTED_PROXIES: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
@@ -271,7 +271,7 @@ services:
   sentinel-2: {<<: *sentinel, profiles: [full]}
   sentinel-3: {<<: *sentinel, profiles: [full]}
 
-  # Keeps most messages, where .env says so. One node, which bears no loss: three belong on machines of their own. ScyllaDB does as well.
+  # Keeps the messages, where .env says so. One node, which bears no loss: three belong on machines of their own. ScyllaDB does as well.
   cassandra:
     <<: *confined
     profiles: [cassandra]
@@ -286,6 +286,8 @@ services:
     environment:
       CASSANDRA_LOG_DIR: /tmp
       MAX_HEAP_SIZE: 1G
+      # Otherwise it takes a quarter of the machine's memory, whatever the container may have.
+      MAX_DIRECT_MEMORY_SIZE: 512M
       JVM_EXTRA_OPTS: -Dcassandra.config=file:///etc/kodama/cassandra.yaml -Dcassandra.storagedir=/var/lib/cassandra
     volumes:
       - cassandra:/var/lib/cassandra

@@ -30,7 +30,7 @@ services:
   redis: ""
   # [amqp://host:port, …], all nodes
   rabbitmq: []
-  # [host:port, …], some nodes of a Cassandra or ScyllaDB, to keep most messages there; without any PostgreSQL has all. The secret may
+  # [host:port, …], some nodes of a Cassandra or ScyllaDB, to keep the messages there; without any PostgreSQL has all. The secret may
   # have the key cassandra-password.
   cassandra: []
 

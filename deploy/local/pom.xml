@@ -29,6 +29,7 @@
         <directory>..</directory>
         <includes>
           <include>cassandra/cassandra.yaml</include>
+          <include>cassandra/java.options</include>
           <include>cassandra/logback.xml</include>
           <include>nginx/nginx.conf</include>
           <include>postgres/backup</include>

@@ -86,6 +86,15 @@ RUN cd /opt/s3proxy \
   && ln -s $JAVA_HOME/bin/java /usr/bin/java
 VOLUME /data
 
+# From Maven Central too, on the machine's Java 17.
+FROM base AS cassandra
+RUN groupadd -r -g 999 cassandra && useradd -r -g cassandra -u 999 cassandra \
+  && install -d -o cassandra -g cassandra -m 1777 /var/lib/cassandra
+COPY --from=machine java17 /opt/java17/
+COPY --from=machine cassandra /opt/cassandra/
+COPY --chmod=755 cassandra /usr/bin/cassandra
+VOLUME /var/lib/cassandra
+
 # Debian has no Grafana: this one only answers that it lives.
 FROM base AS grafana
 RUN apt-get -qy install --no-install-recommends busybox curl \

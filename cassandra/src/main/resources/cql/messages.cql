@@ -27,11 +27,12 @@ CREATE TABLE IF NOT EXISTS {keyspace}.changes (
 
 -- name: create_client_ids
 -- Where a message may stand whose sender gave it a certain id: a million seq of a room in a partition, 64 bits of a hash,
--- and a seq. What comes to no commit leaves lines here that lead to other messages, or nowhere.
+-- and a seq. What comes to no commit leaves lines here that lead to other messages, or nowhere. Not compressed: hashes
+-- hardly shrink, and each new message would have a block of them unpacked.
 CREATE TABLE IF NOT EXISTS {keyspace}.client_ids (
   room bigint, span bigint, id bigint, seq bigint,
   PRIMARY KEY ((room, span), id, seq)
-) WITH id = {id of client_ids}
+) WITH id = {id of client_ids} AND compression = {}
 
 -- name: put_message
 INSERT INTO {keyspace}.messages (room, part, seq, message_id, user_id, client_id, sent_at, type, content, details)

@@ -71,6 +71,11 @@ final class ScenarioCommand implements Callable<Integer> {
   private @Nullable Integer messages;
 
   @Option(
+      names = "--one-room",
+      description = "With history: the room that is read has all messages, not every tenth.")
+  private boolean oneRoom;
+
+  @Option(
       names = "--size",
       defaultValue = "100",
       description = "Characters of a message: ${DEFAULT-VALUE}.")
@@ -148,7 +153,8 @@ final class ScenarioCommand implements Callable<Integer> {
         optional("--messages", messages, 1),
         size,
         loops == null ? scenario.threads(Runtime.getRuntime().availableProcessors()) : loops,
-        optional("--processes", processes, 1));
+        optional("--processes", processes, 1),
+        oneRoom);
   }
 
   private OptionalInt optional(String flag, @Nullable Integer value, int least) {

@@ -35,7 +35,7 @@ final class TargetOptions {
   @Option(
       names = "--store",
       paramLabel = "postgres|cassandra",
-      description = "With --cluster: what keeps the text of most messages; default: postgres.")
+      description = "With --cluster: what keeps the messages; default: postgres.")
   private @Nullable HistoryStore store;
 
   @Option(names = "--url", description = "Measure a server that runs: http://HOST:PORT.")

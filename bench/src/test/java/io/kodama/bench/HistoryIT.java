@@ -21,6 +21,7 @@ class HistoryIT {
     assertThat(figure(result, "room")).isEqualTo(2001);
     assertThat(figure(result, "random_p99")).isPositive();
     assertThat(figure(result, "newest_p99")).isPositive();
+    assertThat(figure(result, "changed_p99")).isPositive();
     assertThat(result.reconciliation().history()).isGreaterThan(50);
   }
 }

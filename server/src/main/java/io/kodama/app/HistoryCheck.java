@@ -85,7 +85,8 @@ public final class HistoryCheck {
     long lost = 0;
     @Nullable MessagePlace at = RemoteMoves.START;
     while (at != null) {
-      Look look = moves.look(at);
+      MessagePlace after = at;
+      Look look = Retries.of(() -> moves.look(after), progress);
       seen += look.step().messages();
       lost += look.lost().size();
       look.lost().stream().findFirst().ifPresent(firsts::add);

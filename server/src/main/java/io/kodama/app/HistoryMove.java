@@ -93,7 +93,8 @@ public final class HistoryMove {
     long moved = 0;
     @Nullable MessagePlace at = RemoteMoves.START;
     while (at != null) {
-      Step step = moves.move(way, at);
+      MessagePlace after = at;
+      Step step = Retries.of(() -> moves.move(way, after), progress);
       moved += step.messages();
       at = step.next();
       if (progress.isDue()) {

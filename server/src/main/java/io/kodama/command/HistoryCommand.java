@@ -38,8 +38,7 @@ final class HistoryCommand implements Runnable {
   @Command(
       name = "move",
       description = {
-        "Moves the text of most messages from PostgreSQL to cassandra.nodes, or back, and"
-            + " compares.",
+        "Moves the messages from PostgreSQL to cassandra.nodes, or back, and" + " compares.",
         "People go on; it can be repeated, and undone by moving the other way."
       },
       sortOptions = false)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kodama.message.RoomId;
 import io.kodama.store.MessagePlace;
 import io.kodama.store.RemoteMoves;
+import io.kodama.store.StoreUnavailableException;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ class HistoryMoveTest {
 
     private final Deque<Integer> rounds = new ArrayDeque<>();
     private final List<MessagePlace> lost = new ArrayList<>();
+    private int failures;
     private boolean isUsed = true;
     private @Nullable Way begun;
 
@@ -39,6 +41,9 @@ class HistoryMoveTest {
 
     @Override
     public Step move(Way way, MessagePlace after) {
+      if (failures-- > 0) {
+        throw new StoreUnavailableException("no answer", new IllegalStateException("slow"));
+      }
       return after.equals(START) ? new Step(rounds.pop(), MIDDLE) : new Step(0, null);
     }
 
@@ -76,6 +81,16 @@ class HistoryMoveTest {
 
     assertThat(told).containsExactly("503 messages moved, 0 are in neither place.");
     assertThat(moves.isUsed).isTrue();
+  }
+
+  @Test
+  void shouldGoOnAfterAStoreWasSlow() {
+    Moves moves = new Moves(500, 0);
+    moves.failures = 1;
+
+    assertThat(run(moves, RemoteMoves.Way.OUT)).isTrue();
+
+    assertThat(told).hasSize(2).first().asString().contains("Trying again", "slow");
   }
 
   @Test

@@ -32,11 +32,20 @@ class VerifyIT {
         String.join(",", FaultKind.ofCluster().stream().map(FaultKind::flag).toList()));
   }
 
-  private void held(String seconds, String rate, String faults) {
-    List<String> lines =
-        Tool.verify(
-            folder,
-            0,
+  @Test
+  @Tag("long")
+  void shouldFindEveryPromiseHeldWithMessagesInCassandra() {
+    held(
+        "120",
+        "30",
+        "kill-gateway,kill-worker,kill-cassandra,cassandra-silent",
+        "--store",
+        "cassandra");
+  }
+
+  private void held(String seconds, String rate, String faults, String... more) {
+    Stream<String> usual =
+        Stream.of(
             "--seconds",
             seconds,
             "--rate",
@@ -47,6 +56,8 @@ class VerifyIT {
             "1",
             "--faults",
             faults);
+    List<String> lines =
+        Tool.verify(folder, 0, Stream.concat(usual, Stream.of(more)).toArray(String[]::new));
 
     assertThat(lines.getLast()).startsWith("HELD seed 1: ").contains(" 20 promises held, 0 broken");
     assertThat(lines).filteredOn(line -> line.contains(" held ")).hasSize(20);

@@ -18,7 +18,7 @@ import java.util.function.LongConsumer;
 /**
  * Millions of messages put straight into the store of a server that the tool started: what the
  * server would have written, without the years that it would have taken. One large room has every
- * tenth of them.
+ * tenth of them, or all where there are no small ones.
  *
  * @param messages in all rooms together
  * @param contentChars of each, where there are no texts
@@ -33,7 +33,7 @@ public record LongHistory(
     List<String> texts) {
 
   /** Every so many message is the large room's. */
-  public static final int SHARE = 10;
+  private static final int SHARE = 10;
 
   private static final int BATCH = 100_000;
 
@@ -45,12 +45,16 @@ public record LongHistory(
 
   /** How many messages the large room has; its last {@code seq}. */
   public long largeRoomMessages() {
-    return (messages + SHARE - 1) / SHARE;
+    return (messages + share() - 1) / share();
+  }
+
+  private int share() {
+    return smallRooms.isEmpty() ? 1 : SHARE;
   }
 
   /** The {@code message_id} at a {@code seq} of the large room. */
   public long messageId(long seq) {
-    return 1 + (seq - 1) * SHARE;
+    return 1 + (seq - 1) * share();
   }
 
   /**
@@ -73,6 +77,7 @@ public record LongHistory(
         insert.setLong(6, messages);
         insert.setInt(7, contentChars);
         insert.setLong(8, Math.max(1, texts.size()));
+        insert.setInt(9, share());
         for (long from = 0; from < messages; from += BATCH) {
           long last = Math.min(messages, from + BATCH) - 1;
           insert.setLong(1, from);
@@ -117,12 +122,13 @@ public record LongHistory(
     }
   }
 
-  /** Gives the messages of the large room reactions, threads and edits. */
-  public void change(Database database) {
+  /** Gives the first messages of the large room reactions, threads and edits. */
+  public void change(Database database, long upToSeq) {
     try (Connection connection = database.connect()) {
       try (PreparedStatement react = connection.prepareStatement(sql("react"))) {
         react.setLong(1, largeRoom);
         react.setArray(2, connection.createArrayOf("bigint", authors.toArray()));
+        react.setLong(3, upToSeq);
         react.executeUpdate();
       }
       execute(connection, "VACUUM (ANALYZE) message_changes, reactions, rooms");

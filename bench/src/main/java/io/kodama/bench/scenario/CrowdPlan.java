@@ -51,7 +51,8 @@ public record CrowdPlan(
             OptionalInt.empty(),
             contentChars,
             threads,
-            OptionalInt.empty());
+            OptionalInt.empty(),
+            false);
     return new Run(Target.at(api, gateways, apiKey), options, line -> {}, firstAddress);
   }
 

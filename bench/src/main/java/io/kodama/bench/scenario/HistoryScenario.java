@@ -35,6 +35,7 @@ public final class HistoryScenario implements Scenario {
   private static final int USERS = 20;
   private static final int ROOMS = 100;
   private static final int PAGE = 50;
+  private static final long MOST_CHANGED_AND_MOVED = 100_000;
   private static final long SEED = 7;
   private static final String SERVER_HISTOGRAM = "kodama_history_page_seconds";
 
@@ -45,12 +46,24 @@ public final class HistoryScenario implements Scenario {
       throw new ScenarioFailure("history needs %,d messages at least".formatted(LEAST_MESSAGES));
     }
     int users = run.options().users().orElse(USERS);
-    run.populate(users, IntStream.range(0, ROOMS).mapToObj(i -> everybody(users)).toList());
+    int rooms = run.options().oneRoom() ? 1 : ROOMS;
+    run.populate(users, IntStream.range(0, rooms).mapToObj(i -> everybody(users)).toList());
     LongHistory history = history(run);
     double fillSeconds = fill(run, history, database);
     Optional<Runnable> move = run.target().historyMove();
+    move.ifPresent(_ -> history.change(database, changedAndMoved(history)));
     List<Figure> moved = move.map(there -> List.of(move(run, history, there))).orElse(List.of());
     return measure(run, history, database, fillSeconds, moved);
+  }
+
+  /** What is moved is changed before, so only the beginning of the room is. */
+  private static long changedAndMoved(LongHistory history) {
+    return Math.min(MOST_CHANGED_AND_MOVED, history.largeRoomMessages() / 2);
+  }
+
+  /** Somewhere after one {@code seq} and up to another, with a whole page before it. */
+  private static Supplier<@Nullable Long> places(SplittableRandom random, long after, long upTo) {
+    return () -> random.nextLong(Math.min(after + PAGE, upTo), upTo + 1) + 1;
   }
 
   private static int[] everybody(int users) {
@@ -87,18 +100,17 @@ public final class HistoryScenario implements Scenario {
   }
 
   /**
-   * @param moved what is known of a move; then only messages are read with which nothing happened
+   * @param moved what is known of a move
    */
   private Outcome measure(
       Run run, LongHistory history, Database database, double fillSeconds, List<Figure> moved) {
     int seconds = run.options().seconds().orElse(SECONDS);
     PageCheck check = new PageCheck(history, PAGE);
     SplittableRandom random = new SplittableRandom(SEED);
-    Supplier<@Nullable Long> anywhere =
-        () ->
-            random.nextLong(
-                    Math.min(PAGE, history.largeRoomMessages()), history.largeRoomMessages())
-                + 1;
+    long end = history.largeRoomMessages();
+    long changedUpTo = moved.isEmpty() ? end : changedAndMoved(history);
+    Supplier<@Nullable Long> anywhere = places(random, moved.isEmpty() ? 0 : changedUpTo, end);
+    Supplier<@Nullable Long> amongChanged = places(random, 0, changedUpTo);
     URI api = run.target().apis().getFirst();
     try (PageReader reader = new PageReader(api, run.members().getFirst().token())) {
       int warmUp = run.warmUpSeconds(seconds);
@@ -109,21 +121,18 @@ public final class HistoryScenario implements Scenario {
       Cpu cpuAfter = run.target().cpu();
       Scrape after = run.target().scrape();
       Histogram newest = read(run, reader, check, () -> null, seconds, "newest pages");
-      Histogram changed = new Histogram(3);
       if (moved.isEmpty()) {
         run.say("having the messages edited, answered and reacted to");
-        history.change(database);
-        read(run, reader, check, anywhere, warmUp, "warming up");
-        changed = read(run, reader, check, anywhere, seconds, "changed messages");
+        history.change(database, changedUpTo);
       }
+      read(run, reader, check, amongChanged, warmUp, "warming up");
+      Histogram changed = read(run, reader, check, amongChanged, seconds, "changed messages");
       List<Figure> figures = new ArrayList<>(moved);
       figures.add(Figure.more("messages", "messages", (double) history.messages(), ""));
       figures.add(Figure.more("room", "in the room", (double) history.largeRoomMessages(), ""));
       figures(figures, "random", "random page", places);
       figures(figures, "newest", "newest page", newest);
-      if (moved.isEmpty()) {
-        figures(figures, "changed", "page of changed messages", changed);
-      }
+      figures(figures, "changed", "page of changed messages", changed);
       double inServer = 1000 * after.quantileSince(before, SERVER_HISTOGRAM, 0.99);
       if (!Double.isNaN(inServer)) {
         figures.add(Figure.less("server_p99", "random page p99 in the server", inServer, "ms"));
@@ -139,7 +148,7 @@ public final class HistoryScenario implements Scenario {
           account(check, places.getTotalCount() + newest.getTotalCount() + changed.getTotalCount()),
           List.of(),
           List.of(
-              "The messages were written straight into the store, every tenth to the room that is"
+              "The messages were written straight into the store, every tenth or all to the room that is"
                   + " read; the table was then vacuumed. Nothing was sent: the account is that of"
                   + " the pages, each of which held exactly the messages of its place.",
               "With reactions and threads: two of three messages have reactions, one in ten begins"
@@ -192,10 +201,10 @@ public final class HistoryScenario implements Scenario {
 
   private static Table table(Histogram places, Histogram newest, Histogram changed) {
     List<List<String>> rows =
-        new ArrayList<>(List.of(row("random places", places), row("newest", newest)));
-    if (changed.getTotalCount() > 0) {
-      rows.add(row("random places, with reactions and threads", changed));
-    }
+        List.of(
+            row("random places", places),
+            row("newest", newest),
+            row("random places, with reactions and threads", changed));
     return new Table(
         "Pages of %d, by the client's clock, ms".formatted(PAGE),
         List.of("", "pages", "p50", "p95", "p99", "p99.9", "max"),

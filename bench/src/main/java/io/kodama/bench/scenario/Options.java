@@ -11,6 +11,7 @@ import java.util.OptionalInt;
  * @param contentChars length of each message, ASCII
  * @param threads event loops of the generator
  * @param processes how many share the connections, where a scenario can share them
+ * @param oneRoom whether one room has all of a long past
  */
 public record Options(
     OptionalInt users,
@@ -20,7 +21,8 @@ public record Options(
     OptionalInt messages,
     int contentChars,
     int threads,
-    OptionalInt processes) {
+    OptionalInt processes,
+    boolean oneRoom) {
   public Options {
     rates = List.copyOf(rates);
   }

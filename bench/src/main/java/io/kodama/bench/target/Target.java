@@ -107,7 +107,7 @@ public final class Target implements AutoCloseable {
    * A cluster in that folder: gateways, two workers, two API servers, RabbitMQ, Redis, PostgreSQL
    * and Nginx.
    *
-   * @param history what keeps most messages; a Cassandra comes on top of everything else
+   * @param history what keeps the messages; a Cassandra comes on top of everything else
    * @param throughNginx whether clients connect through it, or to the gateways directly
    */
   public static Target cluster(
@@ -276,7 +276,7 @@ public final class Target implements AutoCloseable {
     return Optional.ofNullable(database).map(Supplier::get);
   }
 
-  /** Brings what was written into the database to where most messages lie, if that is elsewhere. */
+  /** Brings what was written into the database to where the messages lie, if that is elsewhere. */
   public Optional<Runnable> historyMove() {
     return Optional.ofNullable(historyMove);
   }

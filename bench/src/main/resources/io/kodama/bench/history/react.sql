@@ -1,10 +1,10 @@
 -- Gives the messages of the large room what people do to them: two of three have reactions, one in ten begins a thread, one in
--- twenty was edited. 1: the room; 2: its members
-WITH given AS (SELECT ?::bigint AS room, ?::bigint[] AS members),
+-- twenty was edited. 1: the room; 2: its members; 3: up to this seq
+WITH given AS (SELECT ?::bigint AS room, ?::bigint[] AS members, ?::bigint AS up_to),
 changed AS (
   SELECT m.room_id, m.seq, row_number() OVER (ORDER BY m.seq) AS rev, m.accepted_at, given.members,
          m.seq % 3 <> 0 AS reacted, m.seq % 10 = 0 AS answered, m.seq % 20 = 0 AS edited
-  FROM given JOIN messages m ON m.room_id = given.room
+  FROM given JOIN messages m ON m.room_id = given.room AND m.seq <= given.up_to
   WHERE m.seq % 3 <> 0 OR m.seq % 10 = 0 OR m.seq % 20 = 0
 ), people AS (
   INSERT INTO reactions (room_id, seq, user_id, reaction, rev, is_on)

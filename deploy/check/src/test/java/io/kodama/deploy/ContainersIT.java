@@ -22,7 +22,8 @@ class ContainersIT {
   @Test
   void shouldLoseNoMessageWhicheverPartIsKilled() throws Exception {
     String script = Source.DEPLOY.resolve("check/containers").toString();
-    ProcessBuilder builder = new ProcessBuilder(script, "small", "full").redirectErrorStream(true);
+    ProcessBuilder builder =
+        new ProcessBuilder(script, "small", "full", "cassandra").redirectErrorStream(true);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process process = builder.start();
     List<String> said = new ArrayList<>();
@@ -36,6 +37,6 @@ class ContainersIT {
 
     assumeThat(status).as(said.getLast()).isNotEqualTo(SKIPPED);
     assertThat(status).as(String.join("\n", said)).isZero();
-    assertThat(said).filteredOn(line -> line.endsWith("and were seen by both")).hasSize(2);
+    assertThat(said).filteredOn(line -> line.endsWith("and were seen by both")).hasSize(3);
   }
 }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -20,40 +19,6 @@ public final class CassandraNode extends Part {
 
   /** Names the folder with the jars. */
   public static final String LIBRARIES = "kodama.cassandra.lib";
-
-  /** What it uses of Java that is for Java itself; so has the file jvm17-server.options. */
-  private static final List<String> EXPORTS =
-      List.of(
-          "java.base/jdk.internal.misc",
-          "java.base/jdk.internal.ref",
-          "java.base/sun.nio.ch",
-          "java.base/java.lang.ref",
-          "java.base/jdk.internal.util",
-          "java.management.rmi/com.sun.jmx.remote.internal.rmi",
-          "java.rmi/sun.rmi.registry",
-          "java.rmi/sun.rmi.server",
-          "java.sql/java.sql",
-          "jdk.unsupported/sun.misc");
-
-  private static final List<String> OPENS =
-      List.of(
-          "java.base/java.lang.module",
-          "java.base/jdk.internal.loader",
-          "java.base/jdk.internal.ref",
-          "java.base/jdk.internal.reflect",
-          "java.base/jdk.internal.math",
-          "java.base/jdk.internal.module",
-          "java.base/jdk.internal.util.jar",
-          "java.base/sun.nio.ch",
-          "java.base/java.io",
-          "java.base/java.nio",
-          "java.base/java.util",
-          "java.base/java.util.concurrent",
-          "java.base/java.util.concurrent.atomic",
-          "java.base/java.lang",
-          "java.base/java.lang.reflect",
-          "java.base/java.math",
-          "jdk.management/com.sun.management.internal");
 
   /**
    * @param cql where clients connect
@@ -120,33 +85,27 @@ public final class CassandraNode extends Part {
     Files.writeString(place, "dc=%s\nrack=rack1\n".formatted(datacenter));
     Path logging = Programs.resource("cassandra/logback.xml", folder());
     String heap = cluster.size() == 1 ? "768m" : "512m";
-    List<String> command = new ArrayList<>(List.of(OlderJava.find(17).toString()));
-    EXPORTS.forEach(name -> command.addAll(List.of("--add-exports", name + "=ALL-UNNAMED")));
-    OPENS.forEach(name -> command.addAll(List.of("--add-opens", name + "=ALL-UNNAMED")));
-    command.addAll(
-        List.of(
-            "-javaagent:" + jar(libraries, "jamm-"),
-            "-Xms" + heap,
-            "-Xmx" + heap,
-            "-XX:+UseSerialGC",
-            "-XX:MaxDirectMemorySize=512m",
-            "-XX:+ExitOnOutOfMemoryError",
-            "-XX:+PerfDisableSharedMem",
-            "-Djdk.attach.allowAttachSelf=true",
-            "-Dio.netty.tryReflectionSetAccessible=true",
-            "-Djava.net.preferIPv4Stack=true",
-            "-Dcassandra.config=" + yaml.toUri(),
-            "-Dcassandra-rackdc.properties=" + place.toUri(),
-            "-Djava.io.tmpdir=" + folder(), // a node that is killed leaves libraries there
-            "-Dcassandra.storagedir=" + folder(),
-            "-Dlogback.configurationFile=" + logging,
-            "-Dcassandra.ring_delay_ms=2000",
-            "-Dcassandra.skip_wait_for_gossip_to_settle=0",
-            "-Dcassandra-foreground=yes",
-            "-cp",
-            libraries + "/*",
-            "org.apache.cassandra.service.CassandraDaemon"));
-    return command;
+    return List.of(
+        OlderJava.find(17).toString(),
+        "@" + Programs.resource("cassandra/java.options", folder()),
+        "-javaagent:" + jar(libraries, "jamm-"),
+        "-Xms" + heap,
+        "-Xmx" + heap,
+        "-XX:+UseSerialGC",
+        "-XX:MaxDirectMemorySize=512m",
+        "-XX:+ExitOnOutOfMemoryError",
+        "-XX:+PerfDisableSharedMem",
+        "-Dcassandra.config=" + yaml.toUri(),
+        "-Dcassandra-rackdc.properties=" + place.toUri(),
+        "-Djava.io.tmpdir=" + folder(), // a node that is killed leaves libraries there
+        "-Dcassandra.storagedir=" + folder(),
+        "-Dlogback.configurationFile=" + logging,
+        "-Dcassandra.ring_delay_ms=2000",
+        "-Dcassandra.skip_wait_for_gossip_to_settle=0",
+        "-Dcassandra-foreground=yes",
+        "-cp",
+        libraries + "/*",
+        "org.apache.cassandra.service.CassandraDaemon");
   }
 
   private String addresses() {

@@ -55,7 +55,7 @@ final class ClusterCommand {
       @Option(
               names = "--store",
               paramLabel = "postgres|cassandra",
-              description = "what keeps the text of most messages")
+              description = "what keeps the messages")
           @Nullable HistoryStore store,
       @Option(names = "--cassandra-nodes", paramLabel = "1|3") @Nullable Integer cassandraNodes,
       @Option(names = "--gateways", paramLabel = "N") @Nullable Integer gateways,

@@ -1,6 +1,6 @@
 package io.kodama.local;
 
-/** What keeps the text of most messages of a cluster. */
+/** What keeps the messages of a cluster. */
 public enum HistoryStore {
   POSTGRES(0),
   CASSANDRA(1);

@@ -59,7 +59,7 @@ public final class VerifyCommand implements Callable<Integer> {
       names = "--store",
       paramLabel = "postgres|cassandra",
       defaultValue = "postgres",
-      description = "What keeps the text of most messages: ${DEFAULT-VALUE}.")
+      description = "What keeps the messages: ${DEFAULT-VALUE}.")
   private HistoryStore store = HistoryStore.POSTGRES;
 
   @Option(
