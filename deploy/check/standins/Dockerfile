@@ -81,7 +81,7 @@ ENTRYPOINT ["prometheus-redis-exporter"]
 FROM maven AS s3proxy
 COPY --from=machine s3proxy /opt/s3proxy/lib/
 RUN cd /opt/s3proxy \
-  && { echo 'Main-Class: org.gaul.s3proxy.Main'; echo 'Class-Path:'; ls lib/*.jar | sed 's/^/  /'; } >manifest \
+  && { echo 'Main-Class: org.gaul.s3proxy.Main'; echo 'Class-Path: '; ls lib/*.jar | sed 's/^/  /'; } >manifest \
   && $JAVA_HOME/bin/jar --create --file s3proxy --manifest manifest \
   && ln -s $JAVA_HOME/bin/java /usr/bin/java
 VOLUME /data

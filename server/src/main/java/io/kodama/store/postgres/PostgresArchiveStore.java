@@ -6,10 +6,8 @@ import io.kodama.message.Room;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.store.ArchiveStore;
-import io.kodama.store.GivenReaction;
 import io.kodama.store.HoldStore.Hold;
 import io.kodama.store.MessagePlace;
-import io.kodama.store.postgres.RemoteReactions.Which;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -148,12 +146,9 @@ public final class PostgresArchiveStore implements ArchiveStore {
     List<Reacted> found = new ArrayList<>();
     remote
         .reactions()
-        .to(places, Which.of(user))
+        .of(user, places)
         .forEach(
-            (place, all) ->
-                all.stream()
-                    .filter(GivenReaction::on)
-                    .forEach(given -> found.add(new Reacted(place.seq(), given.reaction()))));
+            (place, all) -> all.forEach(reaction -> found.add(new Reacted(place.seq(), reaction))));
     found.sort(Comparator.comparingLong(Reacted::seq).thenComparing(Reacted::reaction));
     return new Piece<>(found, piece.next());
   }

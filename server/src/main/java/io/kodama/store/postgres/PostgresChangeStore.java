@@ -19,7 +19,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,32 +72,12 @@ public final class PostgresChangeStore implements ChangeStore {
   public List<OwnReaction> ownReactions(RoomId room, long afterRev, long toRev) {
     List<OwnReaction> here = ownReactionsHere(room, afterRev, toRev);
     Remote remote = database.remote();
-    long reach = remote == null ? 0 : remote.changes().reach(room);
-    if (remote == null || reach <= afterRev) {
-      return here;
-    }
-    List<MessagePlace> places =
-        remote.store().changes(room, afterRev, reach).stream()
-            .map(changed -> new MessagePlace(room, changed.seq()))
+    return remote == null
+        ? here
+        : Stream.concat(
+                here.stream(), remote.changes().ownReactions(room, afterRev, toRev).stream())
+            .distinct()
             .toList();
-    return Stream.concat(
-            here.stream(), own(remote.reactions().to(places, Which.between(afterRev, toRev))))
-        .distinct()
-        .toList();
-  }
-
-  private static Stream<OwnReaction> own(Map<MessagePlace, List<GivenReaction>> reactions) {
-    return reactions.entrySet().stream()
-        .flatMap(
-            entry ->
-                entry.getValue().stream()
-                    .map(
-                        given ->
-                            new OwnReaction(
-                                entry.getKey().seq(),
-                                given.reaction(),
-                                given.userId(),
-                                given.on())));
   }
 
   private List<OwnReaction> ownReactionsHere(RoomId room, long afterRev, long toRev) {
@@ -119,7 +98,7 @@ public final class PostgresChangeStore implements ChangeStore {
     List<Message> reacted = reacted(messages);
     Remote remote = database.remote();
     if (remote != null) {
-      return own(remote.reactions().to(places(reacted), Which.ALL))
+      return remote.reactions().own(places(reacted), Which.ALL).stream()
           .filter(OwnReaction::on)
           .toList();
     }
@@ -162,22 +141,11 @@ public final class PostgresChangeStore implements ChangeStore {
   }
 
   private Map<MessagePlace, Set<String>> reactionsOf(UserId reader, List<Message> messages) {
-    Map<MessagePlace, Set<String>> own = new HashMap<>();
     Remote remote = database.remote();
     if (remote != null) {
-      remote
-          .reactions()
-          .to(places(messages), Which.of(reader))
-          .forEach(
-              (place, all) ->
-                  own.put(
-                      place,
-                      all.stream()
-                          .filter(GivenReaction::on)
-                          .map(GivenReaction::reaction)
-                          .collect(Collectors.toSet())));
-      return own;
+      return remote.reactions().of(reader, places(messages));
     }
+    Map<MessagePlace, Set<String>> own = new HashMap<>();
     database.autocommit(
         "read reactions of user " + reader,
         connection -> {

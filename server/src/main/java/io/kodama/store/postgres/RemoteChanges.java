@@ -3,9 +3,11 @@ package io.kodama.store.postgres;
 import io.kodama.message.Message;
 import io.kodama.message.RoomId;
 import io.kodama.store.ChangePage;
+import io.kodama.store.ChangeStore.OwnReaction;
 import io.kodama.store.MessagePlace;
 import io.kodama.store.RemoteMessageStore.Changed;
 import io.kodama.store.RoomHead;
+import io.kodama.store.postgres.RemoteReactions.Which;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -77,6 +79,18 @@ final class RemoteChanges {
   /** The first messages whose {@code rev} is after one and up to another. */
   List<Message> between(RoomId room, long afterRev, long toRev, int limit) {
     return find(new Wanted(room, afterRev, toRev, 0), limit).messages();
+  }
+
+  /** As {@link io.kodama.store.ChangeStore#ownReactions}, of the messages that have moved since. */
+  List<OwnReaction> ownReactions(RoomId room, long afterRev, long toRev) {
+    long reach = reach(room);
+    List<Changed> moved =
+        reach > afterRev ? remote.store().changes(room, afterRev, reach) : List.of();
+    return remote.reactions().own(places(room, moved), Which.between(afterRev, toRev));
+  }
+
+  private static List<MessagePlace> places(RoomId room, List<Changed> changes) {
+    return changes.stream().map(changed -> new MessagePlace(room, changed.seq())).toList();
   }
 
   private record Wanted(RoomId room, long afterRev, long toRev, long minSeq) {
@@ -151,8 +165,7 @@ final class RemoteChanges {
     for (int from = 0; from < changes.size() && found.size() < count; ) {
       int most = Math.clamp(count - found.size(), FEWEST_READ, MOST_READ);
       List<Changed> some = changes.subList(from, Math.min(changes.size(), from + most));
-      Map<MessagePlace, Message> messages =
-          remote.rows().at(some.stream().map(one -> new MessagePlace(room, one.seq())).toList());
+      Map<MessagePlace, Message> messages = remote.rows().at(places(room, some));
       for (Changed changed : some) {
         Message message = messages.get(new MessagePlace(room, changed.seq()));
         if (message != null && rev(message) == changed.rev() && found.size() < count) {

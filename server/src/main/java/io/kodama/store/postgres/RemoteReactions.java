@@ -1,6 +1,7 @@
 package io.kodama.store.postgres;
 
 import io.kodama.message.UserId;
+import io.kodama.store.ChangeStore.OwnReaction;
 import io.kodama.store.GivenReaction;
 import io.kodama.store.MessagePlace;
 import io.kodama.store.RemoteMessageStore;
@@ -29,10 +30,6 @@ final class RemoteReactions {
     static final Which ALL = between(0, Long.MAX_VALUE);
     private static final Which NONE = new Which(0, 0, 0, 0);
 
-    static Which of(UserId user) {
-      return new Which(user.value(), user.value(), 0, Long.MAX_VALUE);
-    }
-
     static Which between(long afterRev, long toRev) {
       return new Which(0, Long.MAX_VALUE, afterRev, toRev);
     }
@@ -51,8 +48,34 @@ final class RemoteReactions {
     this.store = store;
   }
 
+  /** To messages of one room. */
+  List<OwnReaction> own(Collection<MessagePlace> places, Which which) {
+    List<OwnReaction> own = new ArrayList<>();
+    for (Map.Entry<MessagePlace, List<GivenReaction>> message : to(places, which).entrySet()) {
+      for (GivenReaction given : message.getValue()) {
+        own.add(
+            new OwnReaction(message.getKey().seq(), given.reaction(), given.userId(), given.on()));
+      }
+    }
+    return own;
+  }
+
+  /** Those of one user that stand, for the messages that have any. */
+  Map<MessagePlace, Set<String>> of(UserId user, Collection<MessagePlace> places) {
+    Which which = new Which(user.value(), user.value(), 0, Long.MAX_VALUE);
+    Map<MessagePlace, Set<String>> standing = new HashMap<>();
+    for (Map.Entry<MessagePlace, List<GivenReaction>> message : to(places, which).entrySet()) {
+      for (GivenReaction given : message.getValue()) {
+        if (given.on()) {
+          standing.computeIfAbsent(message.getKey(), _ -> new HashSet<>()).add(given.reaction());
+        }
+      }
+    }
+    return standing;
+  }
+
   /** For each of the places in which there is a message. */
-  Map<MessagePlace, List<GivenReaction>> to(Collection<MessagePlace> places, Which which) {
+  private Map<MessagePlace, List<GivenReaction>> to(Collection<MessagePlace> places, Which which) {
     Map<MessagePlace, List<GivenReaction>> found = new HashMap<>();
     Set<MessagePlace> open = new HashSet<>(places);
     for (int attempt = 0; attempt < RemoteRows.ATTEMPTS && !open.isEmpty(); attempt++) {

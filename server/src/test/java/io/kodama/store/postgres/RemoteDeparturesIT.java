@@ -170,6 +170,25 @@ class RemoteDeparturesIT {
   }
 
   @Test
+  void shouldLetTheLateErasureOfAMoveThatFailedLoseAgainstTheNext() {
+    store.send(room, ann, "first");
+    change(1, ann, new Change.Edit("second", null));
+    RemoteDepartures departures = new RemoteDepartures(requireNonNull(store.database.remote()));
+    List<Place> place = List.of(new Place(room, 1));
+    failing.failAfterPut();
+    assertThatThrownBy(() -> departures.move(place)).isInstanceOf(StoreUnavailableException.class);
+    failing.holdErasure();
+    sweep(); // a move may be under way still
+    assertThatThrownBy(() -> sweepAfter(Duration.ofSeconds(5)))
+        .isInstanceOf(StoreUnavailableException.class);
+    assertThat(departures.move(place)).isEqualTo(1);
+
+    failing.letArrive();
+
+    assertThat(history()).extracting(Message::content).containsExactly("second");
+  }
+
+  @Test
   void shouldMoveNothingThereOnceMessagesAreBroughtBack() {
     store.send(room, ann, "m");
     change(1, ann, new Change.React("👍", true));

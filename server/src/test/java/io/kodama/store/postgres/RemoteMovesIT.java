@@ -226,7 +226,7 @@ class RemoteMovesIT {
     assertThat(history(room))
         .extracting(Message::isDeleted)
         .containsExactly(true, true, true, false);
-    assertThat(history(room).getFirst().revision().replies().count()).isEqualTo(1);
+    assertThat(requireNonNull(history(room).getFirst().revision().replies()).count()).isEqualTo(1);
   }
 
   /** With ids of a much later day. */
