@@ -445,7 +445,8 @@ class RedisPresenceIT extends PresenceContractTest {
 
   @Test
   void shouldKeepTwentyThousandSessionsWithAFewCommands() {
-    PresenceConfig config = new PresenceConfig(Duration.ofMillis(1500), GRACE);
+    // A shorter lease runs out on a busy machine before all of them are there.
+    PresenceConfig config = new PresenceConfig(Duration.ofSeconds(3), GRACE);
     RedisPresence presence = node(config, MAX_DEVICES).presence();
     connectTwentyThousand(presence);
 
@@ -456,7 +457,7 @@ class RedisPresenceIT extends PresenceContractTest {
     long perSecond = (fact("stats", "total_commands_processed") - before) * 1000 / millis;
 
     assertThat(get(presence.onlineUsers())).isEqualTo(20_000);
-    assertThat(perSecond).as("commands each second, scripts' own among them").isLessThan(100);
+    assertThat(perSecond).as("commands each second, scripts' own among them").isLessThan(50);
 
     observer.send(commands -> commands.flushall()).join();
     await().atMost(LATE).until(() -> get(presence.onlineUsers()) == 20_000);
