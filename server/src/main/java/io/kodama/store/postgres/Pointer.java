@@ -3,6 +3,7 @@ package io.kodama.store.postgres;
 import io.kodama.message.Message;
 import io.kodama.message.RoomId;
 import io.kodama.store.MessagePlace;
+import io.kodama.store.Slice;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -25,6 +26,20 @@ record Pointer<T>(MessagePlace place, @Nullable Message message, Function<Messag
     MessagePlace place = new MessagePlace(new RoomId(row.getLong(1)), row.getLong(offset + 2));
     boolean isHere = Rows.longOrNull(row, offset + 3) != null;
     return new Pointer<>(place, isHere ? Rows.changedMessage(row, offset) : null, item);
+  }
+
+  /** A row of a list that has pages, and what the next page goes on from if one ends with it. */
+  record Entry<T>(Pointer<T> pointer, String cursor) {}
+
+  /**
+   * A page. Its rows say whether and where the list goes on, not their messages, which may be gone.
+   *
+   * @param rows one more than the page takes, when there are more
+   */
+  static <T> Slice<T> slice(PostgresDatabase database, List<Entry<T>> rows, int limit) {
+    return new Slice<>(
+        follow(database, rows.stream().limit(limit).map(Entry::pointer).toList()),
+        rows.size() > limit ? rows.get(limit - 1).cursor() : null);
   }
 
   /** The items, in order, but for those of a room that has just been deleted. */

@@ -27,7 +27,7 @@ public final class PostgresMentionStore implements MentionStore {
   @Override
   public Slice<Listed> mentions(UserId user, @Nullable String cursor, int limit) {
     long before = Keyset.before(cursor);
-    List<Pointer<Listed>> rows =
+    List<Pointer.Entry<Listed>> rows =
         database.read(
             "read mentions of user " + user,
             connection -> {
@@ -38,11 +38,12 @@ public final class PostgresMentionStore implements MentionStore {
                 return statement.all(PostgresMentionStore::listed);
               }
             });
-    return Keyset.slice(Pointer.follow(database, rows), limit, Listed::place);
+    return Pointer.slice(database, rows, limit);
   }
 
-  private static Pointer<Listed> listed(ResultSet row) throws SQLException {
+  private static Pointer.Entry<Listed> listed(ResultSet row) throws SQLException {
     long place = row.getLong(2);
-    return Pointer.read(row, 1, message -> new Listed(message, place));
+    return new Pointer.Entry<>(
+        Pointer.read(row, 1, message -> new Listed(message, place)), Long.toString(place));
   }
 }

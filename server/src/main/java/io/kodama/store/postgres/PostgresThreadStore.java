@@ -58,7 +58,7 @@ public final class PostgresThreadStore implements ThreadStore {
   @Override
   public Slice<Followed> followed(UserId user, @Nullable String cursor, int limit) {
     Cursor before = cursor == null ? Cursor.START : Cursor.parse(cursor);
-    List<Pointer<Followed>> pointers =
+    List<Pointer.Entry<Followed>> rows =
         database.autocommit(
             "list threads of user " + user,
             connection -> {
@@ -71,18 +71,21 @@ public final class PostgresThreadStore implements ThreadStore {
                 return statement.all(PostgresThreadStore::followed);
               }
             });
-    List<Followed> page =
-        Pointer.follow(database, pointers.subList(0, Math.min(limit, pointers.size()))).stream()
-            .filter(thread -> thread.message().revision().replies() != null) // none left since
-            .toList();
+    Slice<Followed> page = Pointer.slice(database, rows, limit);
     return new Slice<>(
-        page, pointers.size() > limit && !page.isEmpty() ? cursorAfter(page.getLast()) : null);
+        page.items().stream()
+            .filter(thread -> thread.message().revision().replies() != null) // none left since
+            .toList(),
+        page.nextCursor());
   }
 
-  private static Pointer<Followed> followed(ResultSet row) throws SQLException {
+  private static Pointer.Entry<Followed> followed(ResultSet row) throws SQLException {
     long readSeq = row.getLong(3);
     long unread = row.getLong(4);
-    return Pointer.read(row, 3, message -> new Followed(message, unread, readSeq));
+    Pointer<Followed> pointer =
+        Pointer.read(row, 3, message -> new Followed(message, unread, readSeq));
+    Cursor cursor = new Cursor(row.getLong(2), row.getLong(1), pointer.place().seq());
+    return new Pointer.Entry<>(pointer, cursor.toString());
   }
 
   @Override

@@ -26,6 +26,7 @@ final class FailingRemoteMessageStore implements RemoteMessageStore {
   private final RemoteMessageStore store;
   private Next next = Next.WORKS;
   private Runnable held = () -> {};
+  private Runnable beforeRead = () -> {};
   private boolean holdsErasure;
   private int changesAsked;
   private int most = Integer.MAX_VALUE;
@@ -52,6 +53,11 @@ final class FailingRemoteMessageStore implements RemoteMessageStore {
   /** The same for the next erasure. */
   void holdErasure() {
     holdsErasure = true;
+  }
+
+  /** Has something happen, once, when places are asked for next and before they are read. */
+  void beforeRead(Runnable event) {
+    beforeRead = event;
   }
 
   int changesAsked() {
@@ -103,6 +109,9 @@ final class FailingRemoteMessageStore implements RemoteMessageStore {
 
   @Override
   public List<Message> at(Collection<MessagePlace> places) {
+    Runnable event = beforeRead;
+    beforeRead = () -> {};
+    event.run();
     return store.at(places);
   }
 
