@@ -53,6 +53,12 @@ public final class HistoryCheck {
   boolean run(OptionalLong toGiveUp, LongSupplier ids) {
     Losses losses = look();
     long lost = losses.count();
+    if (losses.outdatedRooms() > 0) {
+      progress.say(
+          "Rooms in which edits, deletions or reactions are undone: %,d. Only a later backup of"
+                  .formatted(losses.outdatedRooms())
+              + " Cassandra has them.");
+    }
     if (lost == 0) {
       progress.say("Every message is there.");
       return true;
@@ -76,13 +82,14 @@ public final class HistoryCheck {
   /**
    * @param firsts the first lost place of each look that found some
    */
-  record Losses(long count, List<MessagePlace> firsts) {}
+  record Losses(long count, List<MessagePlace> firsts, long outdatedRooms) {}
 
   /** Names what is lost too. */
   Losses look() {
     List<MessagePlace> firsts = new ArrayList<>();
     long seen = 0;
     long lost = 0;
+    long outdated = 0;
     @Nullable MessagePlace at = RemoteMoves.START;
     while (at != null) {
       MessagePlace after = at;
@@ -90,13 +97,18 @@ public final class HistoryCheck {
       seen += look.step().messages();
       lost += look.lost().size();
       look.lost().stream().findFirst().ifPresent(firsts::add);
+      if (look.outdated().isPresent()) {
+        outdated++;
+        progress.say(
+            "changes of room %s are missing in Cassandra".formatted(look.outdated().get()));
+      }
       name(look.lost());
       at = look.step().next();
       if (progress.isDue()) {
         progress.say("%,d messages compared".formatted(seen));
       }
     }
-    return new Losses(lost, firsts);
+    return new Losses(lost, firsts, outdated);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.kodama.store;
 import io.kodama.message.RoomId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,8 +58,10 @@ public interface RemoteMoves {
 
   /**
    * @param lost those that are in neither place
+   * @param outdated the room, when the look began one whose newest change that was moved is not in
+   *     the store: that has gone back in time, and messages may be as they were before
    */
-  record Look(Step step, List<MessagePlace> lost) {}
+  record Look(Step step, List<MessagePlace> lost, Optional<RoomId> outdated) {}
 
   /**
    * Has what a look found lost count as deleted, for good, unless it is there by now. For one look

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -55,7 +56,7 @@ class HistoryMoveTest {
     @Override
     public Look look(MessagePlace after) {
       @Nullable MessagePlace next = after.equals(START) ? MIDDLE : null;
-      return new Look(new Step(10, next), after.equals(START) ? List.of() : lost);
+      return new Look(new Step(10, next), after.equals(START) ? List.of() : lost, Optional.empty());
     }
 
     @Override

@@ -13,6 +13,8 @@ import io.kodama.message.Message;
 import io.kodama.message.RoomId;
 import io.kodama.message.RoomType;
 import io.kodama.message.UserId;
+import io.kodama.store.ChangeStore.Change;
+import io.kodama.store.ChangeStore.Wanted;
 import io.kodama.store.PageRange;
 import io.kodama.store.RemoteMessageStore;
 import io.kodama.store.RoomHead;
@@ -105,6 +107,25 @@ class HistoryMoveIT {
           .filteredOn(Message::isDeleted)
           .extracting(Message::seq)
           .containsExactly(2L, 8L, 9L, 10L);
+    }
+  }
+
+  @Test
+  void shouldNameARoomWhoseChangesAreUndone() throws Exception {
+    try (Stores stores = Stores.open(database, Duration.ZERO, ids::incrementAndGet);
+        CqlSession session = CassandraRemoteMessageStoreIT.session()) {
+      makeRoom(stores);
+      write(stores, 3);
+      Change edit = new Change.Edit("better", null);
+      stores.changes().apply(List.of(new Wanted(room, 2, ANN, edit, false, Instant.EPOCH, NOW)));
+      move("cassandra");
+      assertThat(command(0, true, "check")).doesNotContain("undone", "missing");
+
+      // A backup from before the edit does not have this line.
+      session.execute("DELETE FROM moves.changes WHERE room = ? AND part = 0", room.value());
+
+      assertThat(command(0, true, "check"))
+          .contains("changes of room " + room + " are missing", "are undone: 1.");
     }
   }
 

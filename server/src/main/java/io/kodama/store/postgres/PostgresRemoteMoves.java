@@ -199,11 +199,14 @@ public final class PostgresRemoteMoves implements RemoteMoves {
   public Look look(MessagePlace after) {
     Optional<Window> next = nextPlace(after);
     if (next.isEmpty()) {
-      return new Look(new Step(0, null), List.of());
+      return new Look(new Step(0, null), List.of(), Optional.empty());
     }
     Window window = next.get();
     return new Look(
-        new Step(window.part().size(), window.end()), remote().rows().lost(window.part()));
+        new Step(window.part().size(), window.end()),
+        remote().rows().lost(window.part()),
+        Optional.of(window.room())
+            .filter(room -> window.from() == 1 && remote().changes().lacksNewest(room)));
   }
 
   @Override

@@ -70,6 +70,14 @@ final class RemoteChanges {
     return reach(List.of(room)).getOrDefault(room, 0L);
   }
 
+  /** Whether the remote store has lost the newest change of a room that was moved there. */
+  boolean lacksNewest(RoomId room) {
+    long reach = reach(room);
+    return reach > 0
+        && remote.store().changes(room, reach - 1, reach).isEmpty()
+        && reach(room) > 0; // else the room has been deleted meanwhile
+  }
+
   /** As {@link io.kodama.store.ChangeStore#after}. */
   ChangePage after(RoomId room, long rev, long minSeq, int limit) {
     Found found = find(new Wanted(room, rev, Long.MAX_VALUE, minSeq), limit + 1);
