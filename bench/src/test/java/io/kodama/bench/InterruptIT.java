@@ -22,7 +22,7 @@ class InterruptIT {
   @TempDir static Path folder;
 
   private static List<String> arguments(String... flags) {
-    List<String> arguments = new ArrayList<>(List.of("connections", "--seconds", "600"));
+    List<String> arguments = new ArrayList<>(List.of("connections"));
     arguments.addAll(BenchRun.EMBEDDED);
     arguments.addAll(List.of("--out", folder.resolve("out").toString()));
     arguments.addAll(List.of(flags));
@@ -56,7 +56,8 @@ class InterruptIT {
   @Test
   void shouldLeaveNothingWhenTerminatedWhileItRests() throws Exception {
     Path place = Files.createDirectory(folder.resolve("resting"));
-    Process tool = BenchRun.start(place, arguments("--users", "200", "--processes", "2"));
+    Process tool =
+        BenchRun.start(place, arguments("--users", "200", "--processes", "2", "--seconds", "600"));
     try {
       await().atMost(LONG).until(() -> hasSaid(place, "all asked"));
       shouldLeaveNothing(tool, place);
@@ -66,9 +67,24 @@ class InterruptIT {
   }
 
   @Test
+  void shouldLeaveNothingWhenTerminatedWhileItsServerStops() throws Exception {
+    Path place = Files.createDirectory(folder.resolve("stopping"));
+    Process tool = BenchRun.start(place, arguments("--users", "2", "--seconds", "1"));
+    try {
+      await()
+          .atMost(LONG)
+          .pollInterval(Duration.ofMillis(5))
+          .until(() -> hasSaid(place, "stopping the server"));
+      shouldLeaveNothing(tool, place);
+    } finally {
+      BenchRun.end(tool);
+    }
+  }
+
+  @Test
   void shouldLeaveNothingWhenTerminatedWhileItsServerStarts() throws Exception {
     Path place = Files.createDirectory(folder.resolve("starting"));
-    Process tool = BenchRun.start(place, arguments("--users", "200"));
+    Process tool = BenchRun.start(place, arguments("--users", "200", "--seconds", "600"));
     try {
       await().atMost(LONG).until(() -> hasStartedServer(tool));
       shouldLeaveNothing(tool, place);

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * A temporary folder and what runs in it. Both are gone when the run is over, however it ends: also
- * when it is interrupted or told to terminate, in the middle of a start too.
+ * when it is interrupted or told to terminate, in the middle of a start or a stop too.
  */
 public final class Workplace implements AutoCloseable {
 
@@ -41,14 +41,15 @@ public final class Workplace implements AutoCloseable {
     return part;
   }
 
+  /** The hook stays until all is gone: a signal in between then waits for that. */
   @Override
   public void close() {
+    clear();
     try {
       Runtime.getRuntime().removeShutdownHook(onInterrupt);
-    } catch (IllegalStateException e) {
-      return; // the hook runs: it does the same
+    } catch (IllegalStateException _) {
+      // The hook runs, and finds nothing left.
     }
-    clear();
   }
 
   private synchronized void clear() {

@@ -78,6 +78,7 @@ public final class ClusterRun {
               });
       cluster.up(progress);
       Result result = run(new Site(cluster, links, List.of(), clock, disk), key);
+      cluster.down();
       hook.forget();
       return result;
     } finally {

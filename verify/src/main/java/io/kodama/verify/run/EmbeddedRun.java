@@ -43,12 +43,14 @@ public final class EmbeddedRun {
       server.start();
       URI uri = URI.create(server.url().orElseThrow());
       List<Entry> entries = List.of(new Entry("kodama", uri, true), new Entry("kodama", uri, true));
+      Result result;
       try (Trial trial = new Trial(plan, uri, key, entries)) {
         trial.begin();
-        Result result = trial.end(kills(server, trial), stored(folder.resolve("data")), List.of());
-        hook.forget();
-        return result;
+        result = trial.end(kills(server, trial), stored(folder.resolve("data")), List.of());
       }
+      server.stop();
+      hook.forget();
+      return result;
     }
   }
 

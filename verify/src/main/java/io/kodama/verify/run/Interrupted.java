@@ -15,7 +15,7 @@ final class Interrupted {
     return new Interrupted(hook);
   }
 
-  /** It ended by itself. */
+  /** It ended by itself, and all is stopped: until then somebody may still interrupt it. */
   void forget() {
     Runtime.getRuntime().removeShutdownHook(hook);
   }
