@@ -13,9 +13,11 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -26,6 +28,10 @@ final class Programs {
   private static final System.Logger LOG = System.getLogger(Programs.class.getName());
   private static final int FIRST_PORT = 11_000;
   private static final int LAST_PORT = 32_000;
+  private static final int PORTS_REMEMBERED = 2_000;
+
+  /** The last ones, on which perhaps nobody listens yet. */
+  private static final SequencedSet<Integer> PORTS_GIVEN = new LinkedHashSet<>();
 
   private Programs() {}
 
@@ -197,11 +203,18 @@ final class Programs {
 
   /**
    * A port that nobody listens on now: below those from which the kernel takes one for every
-   * outgoing connection, so that it is still free when the program that it is for comes to it.
+   * outgoing connection, so that it is still free when the program that it is for comes to it. None
+   * that was given shortly before.
    */
-  static int freePort() {
+  static synchronized int freePort() {
     while (true) {
       int port = ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT);
+      if (!PORTS_GIVEN.add(port)) {
+        continue;
+      }
+      if (PORTS_GIVEN.size() > PORTS_REMEMBERED) {
+        PORTS_GIVEN.removeFirst();
+      }
       try (ServerSocket socket = new ServerSocket(port)) {
         return socket.getLocalPort();
       } catch (IOException taken) {
