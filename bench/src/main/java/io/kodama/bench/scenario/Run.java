@@ -161,18 +161,22 @@ public final class Run implements AutoCloseable {
 
   /**
    * Load before anything is measured: until its busiest code is compiled, a JVM measures its
-   * compiler.
+   * compiler. It climbs to the rate as the server keeps up: one that is buried at once compiles its
+   * ways of saying "busy", and has no time left for the others.
    *
    * @param stepSeconds length of the steps that follow
    * @return what it was, for the report
    */
   String warmUp(double rate, int stepSeconds) {
     int seconds = warmUpSeconds(stepSeconds);
-    if (seconds > 0) {
-      step(rate, seconds);
+    long end = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
+    WarmUp climb = new WarmUp(rate);
+    for (double left = seconds; left > 0; left = (end - System.nanoTime()) / 1e9) {
+      climb.after(step(climb.rate(), Math.min(left, WarmUp.STEP_SECONDS), WarmUp.REST).settled());
       settle();
     }
-    return "Before anything that counts: %d s at %,.0f/s.".formatted(seconds, rate);
+    return "Before anything that counts: %d s at up to %,.0f/s."
+        .formatted(seconds, climb.highest());
   }
 
   int warmUpSeconds(int stepSeconds) {
