@@ -22,4 +22,10 @@ commitlog_segment_size: 32MiB
 commitlog_total_space: 512MiB
 memtable_allocation_type: offheap_objects
 memtable_offheap_space: 256MiB
+# With one writer a memtable grows to half of that room, not a third: fewer files to search and to compact.
+memtable_flush_writers: 1
 file_cache_size: 64MiB
+# More threads would only take turns on a few cores, and leave none to Java's compiler.
+native_transport_max_threads: 32
+# Looking for a client id then copies no block of a file.
+disk_access_mode: legacy

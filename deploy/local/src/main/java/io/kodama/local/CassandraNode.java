@@ -21,6 +21,13 @@ public final class CassandraNode extends Part {
   public static final String LIBRARIES = "kodama.cassandra.lib";
 
   /**
+   * A node's idle threads look for work every ten microseconds, which takes a quarter of its
+   * processor time. With this timer slack Linux lets them sleep for up to a millisecond.
+   */
+  private static final String WITH_TIMER_SLACK =
+      "{ echo 1000000 >/proc/self/timerslack_ns; } 2>/dev/null; exec \"$@\"";
+
+  /**
    * @param cql where clients connect
    * @param storage where nodes talk to each other
    */
@@ -84,14 +91,19 @@ public final class CassandraNode extends Part {
     Path place = folder().resolve("cassandra-rackdc.properties");
     Files.writeString(place, "dc=%s\nrack=rack1\n".formatted(datacenter));
     Path logging = Programs.resource("cassandra/logback.xml", folder());
-    String heap = cluster.size() == 1 ? "768m" : "512m";
+    String heap = cluster.size() == 1 ? "1536m" : "512m";
     return List.of(
+        "/bin/sh",
+        "-c",
+        WITH_TIMER_SLACK,
+        name(),
         OlderJava.find(17).toString(),
         "@" + Programs.resource("cassandra/java.options", folder()),
         "-javaagent:" + jar(libraries, "jamm-"),
         "-Xms" + heap,
         "-Xmx" + heap,
         "-XX:+UseSerialGC",
+        "-XX:+UseTransparentHugePages",
         "-XX:MaxDirectMemorySize=512m",
         "-XX:+ExitOnOutOfMemoryError",
         "-XX:+PerfDisableSharedMem",
