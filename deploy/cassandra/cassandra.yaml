@@ -26,6 +26,6 @@ memtable_offheap_space: 256MiB
 memtable_flush_writers: 1
 file_cache_size: 64MiB
 # More threads would only take turns on a few cores, and leave none to Java's compiler.
-native_transport_max_threads: 32
+native_transport_max_threads: 64
 # Looking for a client id then copies no block of a file.
 disk_access_mode: legacy

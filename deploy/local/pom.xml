@@ -31,6 +31,7 @@
           <include>cassandra/cassandra.yaml</include>
           <include>cassandra/java.options</include>
           <include>cassandra/logback.xml</include>
+          <include>cassandra/schedule.sh</include>
           <include>nginx/nginx.conf</include>
           <include>postgres/backup</include>
           <include>postgres/postgresql.conf</include>

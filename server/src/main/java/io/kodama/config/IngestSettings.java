@@ -58,7 +58,7 @@ final class IngestSettings {
           "500",
           integer(1, 10_000),
           "Messages stored in one transaction; PostgreSQL gains little past a few hundred, and"
-              + " latency grows. At least 2000 where new messages go to Cassandra.");
+              + " latency grows. At least 4000 where new messages go to Cassandra.");
   static final Setting<Integer> WORKER_PREFETCH_FRAMES =
       SECTION.add(
           "worker.prefetch-frames",

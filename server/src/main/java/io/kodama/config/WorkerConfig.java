@@ -13,7 +13,7 @@ import java.time.Duration;
  */
 public record WorkerConfig(int batchDrafts, int prefetchFrames, Duration heartbeat) {
 
-  static final int LEAST_BATCH_FOR_CASSANDRA = 2_000;
+  static final int LEAST_BATCH_FOR_CASSANDRA = 4_000;
   static final int LEAST_FRAMES_FOR_CASSANDRA = 400;
 
   /** Cassandra takes many messages of a room nearly as fast as one, so larger batches pay there. */

@@ -56,7 +56,7 @@ class CassandraSettingsTest {
     WorkerConfig worker =
         cluster("cassandra.nodes", "one", "worker.prefetch-frames", "900").load().worker();
 
-    assertThat(worker.batchDrafts()).isEqualTo(2_000);
+    assertThat(worker.batchDrafts()).isEqualTo(4_000);
     assertThat(worker.prefetchFrames()).isEqualTo(900);
   }
 

@@ -21,13 +21,6 @@ public final class CassandraNode extends Part {
   public static final String LIBRARIES = "kodama.cassandra.lib";
 
   /**
-   * A node's idle threads look for work every ten microseconds, which takes a quarter of its
-   * processor time. With this timer slack Linux lets them sleep for up to a millisecond.
-   */
-  private static final String WITH_TIMER_SLACK =
-      "{ echo 1000000 >/proc/self/timerslack_ns; } 2>/dev/null; exec \"$@\"";
-
-  /**
    * @param cql where clients connect
    * @param storage where nodes talk to each other
    */
@@ -36,6 +29,7 @@ public final class CassandraNode extends Part {
   private final List<Ports> cluster;
   private final int index;
   private String more = "";
+  private List<String> flags = List.of();
   private String datacenter = "datacenter1";
 
   /**
@@ -74,6 +68,11 @@ public final class CassandraNode extends Part {
     more = yaml;
   }
 
+  /** Flags for its Java besides the usual ones, when it starts next. */
+  public void runWith(String... flags) {
+    this.flags = List.of(flags);
+  }
+
   /** Before its first start; all are in the same one otherwise. */
   public void placeIn(String name) {
     datacenter = name;
@@ -94,11 +93,10 @@ public final class CassandraNode extends Part {
     String heap = cluster.size() == 1 ? "1536m" : "512m";
     return List.of(
         "/bin/sh",
-        "-c",
-        WITH_TIMER_SLACK,
-        name(),
+        Programs.resource("cassandra/schedule.sh", folder()).toString(),
         OlderJava.find(17).toString(),
         "@" + Programs.resource("cassandra/java.options", folder()),
+        "@" + Files.write(folder().resolve("more.options"), flags),
         "-javaagent:" + jar(libraries, "jamm-"),
         "-Xms" + heap,
         "-Xmx" + heap,
