@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.kodama.config.CassandraConfig;
 import io.kodama.local.CassandraNode;
+import io.kodama.local.Part;
 import io.kodama.message.Message;
 import io.kodama.message.MessageKey;
 import io.kodama.message.RoomId;
@@ -14,9 +15,11 @@ import io.kodama.store.MessagePlace;
 import io.kodama.store.RemoteMessageService;
 import io.kodama.store.StoreUnavailableException;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -128,6 +131,65 @@ class DisastersIT {
       assertThat(store.find(List.of(MessageKey.of(second)), Map.of(ROOM, 2L)))
           .containsExactly(second);
     }
+  }
+
+  /** The steps of the ADR, for a write that only it and one other node had. */
+  @Test
+  void shouldHaveWhatItForgotOnceItIsRepaired(@TempDir Path old) throws Exception {
+    nodes = CassandraNode.temporary(folder, 3);
+    nodes.forEach(each -> each.configure("hinted_handoff_enabled: false\n"));
+    start();
+    CassandraNode node = nodes.getFirst();
+    Path disk = folder.resolve(node.name());
+    try (RemoteMessageService.Reached store =
+        TestCassandra.reach(TestCassandra.config(nodes, "kodama", PATIENCE))) {
+      store.put(1, List.of(first));
+      node.pause();
+      copy(disk, old);
+      node.resume();
+      nodes.get(2).kill();
+      store.put(2, List.of(second));
+      node.kill();
+      FileTree.delete(disk);
+      copy(old, disk);
+      nodes.get(2).start();
+
+      int management = Part.freePort();
+      node.runWith("-Dcassandra.join_ring=false", "-Dcassandra.jmx.local.port=" + management);
+      node.start();
+      await()
+          .atMost(PATIENCE)
+          .until(() -> nodetool(node, management, "repair", "--full", "kodama") == 0);
+      node.stop();
+      node.runWith();
+      node.start();
+      nodes.get(1).kill();
+
+      assertThat(store.run(ROOM, 1, 9)).containsExactly(first, second);
+    }
+  }
+
+  /** Its exit status. */
+  private static int nodetool(CassandraNode node, int port, String... arguments)
+      throws IOException, InterruptedException {
+    ProcessHandle process = ProcessHandle.of(node.pid().orElseThrow()).orElseThrow();
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                process.info().command().orElseThrow(),
+                "@" + node.folder().resolve("java.options"),
+                "-Duser.home=" + node.folder(), // where it notes what it was asked
+                "-cp",
+                System.getProperty(CassandraNode.LIBRARIES) + "/*",
+                "org.apache.cassandra.tools.NodeTool",
+                "--port",
+                String.valueOf(port)));
+    command.addAll(List.of(arguments));
+    return new ProcessBuilder(command)
+        .redirectErrorStream(true)
+        .redirectOutput(Redirect.appendTo(node.log().toFile()))
+        .start()
+        .waitFor();
   }
 
   private static void copy(Path from, Path to) throws IOException {
