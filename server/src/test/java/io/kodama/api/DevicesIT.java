@@ -106,7 +106,12 @@ class DevicesIT {
         "/auth/logout",
         Map.of("refresh_token", signUp.json().get("refresh_token").textValue()));
 
-    assertThat(api.client.call(token, "GET", "/devices").each("devices", "device_id")).isEmpty();
+    Map<String, String> elsewhere =
+        Map.of("username", name, "password", "correct horse", "device_id", "laptop");
+    Reply signIn = api.client.call(null, "POST", "/auth/login", elsewhere);
+    String other = signIn.json().get("access_token").textValue();
+    assertThat(api.client.call(other, "GET", "/devices").each("devices", "device_id"))
+        .containsExactly("laptop");
   }
 
   @Test

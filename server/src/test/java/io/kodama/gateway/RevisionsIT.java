@@ -20,6 +20,7 @@ import io.kodama.store.postgres.PostgresChangeStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -75,10 +76,18 @@ class RevisionsIT {
   }
 
   private long change(long seq, UserId user, Change change) {
-    Wanted wanted = new Wanted(room, seq, user, change, false, Instant.EPOCH, Instant.now());
-    Outcome outcome = CHANGES.apply(List.of(wanted)).getFirst();
+    return change(List.of(wanted(seq, user, change)));
+  }
+
+  /** All at once, so that a gateway that looks by itself finds all of them or none. */
+  private static long change(List<Wanted> changes) {
+    Outcome outcome = CHANGES.apply(changes).getLast();
     assertThat(outcome).isInstanceOf(Outcome.Done.class);
     return ((Outcome.Done) outcome).message().revision().rev();
+  }
+
+  private Wanted wanted(long seq, UserId user, Change change) {
+    return new Wanted(room, seq, user, change, false, Instant.EPOCH, Instant.now());
   }
 
   private void changeAndTell(long seq, UserId user, Change change) {
@@ -202,11 +211,13 @@ class RevisionsIT {
       for (int i = 0; i <= others; i++) {
         say(connection, "m" + i);
       }
-      change(1, bob, new Change.React("👍", true));
+      List<Wanted> changes = new ArrayList<>();
+      changes.add(wanted(1, bob, new Change.React("👍", true)));
       for (int i = 1; i <= others; i++) {
-        change(1 + i, bob, new Change.Edit("x".repeat(3_900), null));
+        changes.add(wanted(1 + i, bob, new Change.Edit("x".repeat(3_900), null)));
       }
-      changeAndTell(1, bob, new Change.Edit("eins", null));
+      changes.add(wanted(1, bob, new Change.Edit("eins", null)));
+      FIXTURE.delivery.signal(new RoomSignal.Changed(room, change(changes)));
 
       await()
           .atMost(SOON)
