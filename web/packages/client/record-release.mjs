@@ -11,6 +11,8 @@ const WRITTEN =
   /Options$|^New|Range$|Request$|Settings$|Store$|^Credentials$|^Registration$|^Locks$|^TokenSource$/;
 /** What is of a class, which only the package itself can make. */
 const OWN = { ClientOptions: "session" };
+/** The parameter type of `liveEvents`. Only the package's own client implements it. */
+const HOST = /^(?:export )?interface Host \{[^}]*\}/m;
 const PRIVATE = /^ +(#private|private .*);\n/gm;
 
 const folder = join(
@@ -30,16 +32,24 @@ const read = (module) => readFileSync(join(emitted, `${module}.d.ts`), "utf8");
 const index = read("index");
 const modules = [...index.matchAll(/from "\.\/(.*)\.js"/g)].map((found) => found[1]);
 const declarations = modules.map((module) =>
-  hideConstructors(module, read(module))
+  hideConstructors(module, read(module).replace(PRIVATE, ""))
     .replace(/^import .*\n/gm, "")
-    .replace(PRIVATE, "")
+    .replace(HOST, 'type Host = import("@kodama/client").KodamaClient;')
     .replace(
       /^export (?=(?:declare )?(?:interface|type|class|const|function) (\w+))/gm,
       (word, name) => (module === "types" || new RegExp(`\\b${name}\\b`).test(index) ? word : ""),
     ),
 );
 rmSync(emitted, { recursive: true });
-const text = declarations.join("\n");
+const text = [...index.matchAll(/\btype (\w+)/g)].reduce(
+  // A class that the package exports only as a type is not one of its values.
+  (all, [, name]) =>
+    all.replace(
+      `export declare class ${name} `,
+      `export type { ${name} };\ndeclare class ${name} `,
+    ),
+  declarations.join("\n"),
+);
 writeFileSync(
   join(folder, "typescript-client.d.ts"),
   `// Everything that @kodama/client exported. Not exported are the declarations that others need.\n${text}\nexport {};\n`,
@@ -80,13 +90,13 @@ function hideConstructors(module, text) {
   const source = readFileSync(join(import.meta.dirname, "src", `${module}.ts`), "utf8");
   return source
     .split(/(?=^export class )/m)
-    .filter((part) => /@internal \*\/\s+constructor/.test(part))
+    .filter((part) => /@internal \*\/\s+constructor|private constructor/.test(part))
     .map((part) => /^export class (\w+)/.exec(part)[1])
     .reduce(
       (all, name) =>
         all.replace(
           new RegExp(`(class ${name} .*\\{\n)`),
-          "$1    protected constructor(...own: any[]);\n",
+          "$1    private constructor(...own: any[]);\n",
         ),
       text,
     );

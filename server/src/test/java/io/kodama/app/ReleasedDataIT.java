@@ -59,8 +59,12 @@ class ReleasedDataIT {
     }
   }
 
+  private static List<Release> recorded() {
+    return Release.all().stream().filter(release -> Files.exists(release.data())).toList();
+  }
+
   static List<Left> left() {
-    return Release.all().stream()
+    return recorded().stream()
         .flatMap(release -> Archive.folders(release).stream().map(data -> new Left(release, data)))
         .toList();
   }
@@ -123,7 +127,7 @@ class ReleasedDataIT {
    */
   @Test
   void shouldKeepEveryRowOfTheLatestReleaseWhenAClusterMigrates() throws Exception {
-    Release latest = Release.all().getLast();
+    Release latest = recorded().getLast();
     try (PostgresServer postgres = PostgresServer.temporary(folder)) {
       postgres.start();
       try (Connection connection =

@@ -29,6 +29,7 @@ class ReleasedDeploymentTest {
       List.of(
           "kodama",
           "deploy/image/kodama",
+          "deploy/package/command",
           "deploy/compose/compose.yaml",
           "deploy/postgres/roles.sql",
           "deploy/redis/start.sh");

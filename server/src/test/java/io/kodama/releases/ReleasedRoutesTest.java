@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
  */
 class ReleasedRoutesTest {
 
-  private static final Set<String> METHODS = Set.of("get", "put", "post", "patch", "delete");
+  private static final Set<String> METHODS =
+      Set.of("get", "head", "options", "put", "post", "patch", "delete");
 
   /** What any call may answer, whatever it does. */
   private static final Set<String> ANY = Set.of("408", "413", "500", "503");

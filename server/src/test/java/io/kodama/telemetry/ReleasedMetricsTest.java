@@ -1,7 +1,9 @@
 package io.kodama.telemetry;
 
 import io.kodama.releases.ReleaseList;
+import io.kodama.telemetry.Metrics.AskedRemote;
 import io.kodama.telemetry.Metrics.PushHop;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,6 +25,11 @@ class ReleasedMetricsTest {
     WEBPUSH
   }
 
+  private enum Follower {
+    PUSH,
+    SEARCH
+  }
+
   @Test
   void shouldStillMeasureEverything() {
     try (Metrics metrics = new Metrics()) {
@@ -32,6 +39,15 @@ class ReleasedMetricsTest {
       metrics.ingestFrames(this, any -> 0);
       metrics.connections(this, any -> 0, any -> 0, any -> 0, any -> 0);
       metrics.partitions(this, any -> 0);
+      metrics.fileStore();
+      Arrays.stream(Follower.values()).forEach(name -> metrics.follower(name, this, any -> 0));
+      metrics.files(this, any -> 0, any -> 0, any -> 0);
+      metrics.searchIndex(this, any -> 0, any -> 0);
+      metrics.retention(this, any -> 0);
+      metrics.disk(this, any -> 0, any -> 0);
+      metrics.backup(this, any -> 0);
+      metrics.certificate(this, any -> 0);
+      Arrays.stream(AskedRemote.values()).forEach(call -> metrics.asked(call, Duration.ZERO));
       Arrays.stream(PushHop.values()).forEach(hop -> metrics.push(hop, Kind.WEBPUSH));
 
       ReleaseList.assertKept("metrics.txt", read(metrics.scrape()), ReleaseList.SAME_LINES);
