@@ -17,6 +17,11 @@ public interface Bundle extends AutoCloseable {
 
   InputStream lines() throws IOException;
 
+  /** Reads the records of the manifest within the limits of {@link JsonRecords}. */
+  default void records(Source.Sink sink, JsonRecords.Handler handler) throws IOException {
+    JsonRecords.lines(lines(), name(), Report.Kind.MESSAGES, sink, handler);
+  }
+
   /** Where a file is that a line names; empty when it did not come along. */
   Optional<String> find(String path);
 

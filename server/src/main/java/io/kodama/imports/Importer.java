@@ -138,12 +138,8 @@ public final class Importer {
     }
 
     @Override
-    public void leftOut(Source.LeftOut reason, String place) {
-      switch (reason) {
-        case DUPLICATE, BOT, DEACTIVATED, BAD_ADDRESS, NOBODY ->
-            report.leftOut(Kind.PEOPLE, reason, place);
-        default -> report.leftOut(Kind.MESSAGES, reason, place);
-      }
+    public void leftOut(Kind kind, Source.LeftOut reason, String place) {
+      report.leftOut(kind, reason, place);
     }
   }
 

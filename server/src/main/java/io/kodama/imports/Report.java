@@ -26,7 +26,9 @@ public final class Report {
     REPLIES,
     REACTIONS,
     EDITED,
-    PINNED
+    PINNED,
+    /** Records of no other kind, such as unknown files and lines. */
+    OTHER
   }
 
   /** Of the first five, where each ended. */

@@ -38,29 +38,46 @@ public interface Source extends AutoCloseable {
     void emoji(SourceFile emoji);
 
     /**
-     * @param place file and line, or whatever leads there
+     * Counts and names a record that is not imported.
+     *
+     * @param kind the row of the report that counts it
+     * @param place the file and line, or another way for the administrator to find the record
      */
-    void leftOut(LeftOut reason, String place);
+    void leftOut(Report.Kind kind, LeftOut reason, String place);
+
+    /**
+     * Counts and names a skipped message, or a skipped user if the reason applies only to users.
+     */
+    default void leftOut(LeftOut reason, String place) {
+      leftOut(
+          switch (reason) {
+            case DUPLICATE, BOT, DEACTIVATED, BAD_ADDRESS, NOBODY -> Report.Kind.PEOPLE;
+            default -> Report.Kind.MESSAGES;
+          },
+          reason,
+          place);
+    }
   }
 
-  /** Why a record is no message here. */
+  /** Why a record is skipped. The text follows the record's place in the report. */
   enum LeftOut {
-    /** Somebody joined, a topic changed and the like. */
-    SYSTEM("says what happened, not what somebody said"),
+    SYSTEM("is a system notice, such as a join or a topic change"),
     DELETED("was deleted"),
-    NO_TIME("has no time"),
-    CUT_OFF("breaks off"),
-    BROKEN("cannot be read"),
-    UNKNOWN_TYPE("is of an unknown kind"),
-    EMPTY("says nothing"),
-    DUPLICATE("stands there twice"),
-    BOT("is a program"),
+    NO_TIME("has no date or time"),
+    CUT_OFF("is truncated"),
+    BROKEN("cannot be parsed"),
+    UNKNOWN_TYPE("has an unknown type"),
+    UNSUPPORTED("has no equivalent in Kodama"),
+    TOO_LONG("is longer than the limit for one line"),
+    EMPTY("is empty"),
+    DUPLICATE("is a duplicate"),
+    BOT("is a bot"),
     DEACTIVATED("is deactivated"),
-    BAD_ADDRESS("has an address that is none"),
-    NOBODY("names nobody"),
-    BAD_NAME("has a name that no emoji has here"),
-    FILE_ELSEWHERE("is a file that did not come with the export"),
-    FILE_GONE("is a file that is gone");
+    BAD_ADDRESS("has an invalid email address"),
+    NOBODY("has no name or email address"),
+    BAD_NAME("is not a valid emoji name"),
+    FILE_ELSEWHERE("is not in the export; download it with --files-from"),
+    FILE_GONE("is not in the export");
 
     private final String words;
 

@@ -19,6 +19,9 @@ public final class Heard implements Source.Sink {
   public final List<SourceFile> emoji = new ArrayList<>();
   public final List<LeftOut> leftOut = new ArrayList<>();
 
+  /** Skipped records as the report names them, each after its kind. */
+  public final List<String> skipped = new ArrayList<>();
+
   public static Heard from(Source source) {
     Heard heard = new Heard();
     try (source) {
@@ -66,7 +69,8 @@ public final class Heard implements Source.Sink {
   }
 
   @Override
-  public void leftOut(LeftOut reason, String place) {
+  public void leftOut(Report.Kind kind, LeftOut reason, String place) {
     leftOut.add(reason);
+    skipped.add(kind + ": " + place + " " + reason);
   }
 }
