@@ -7,7 +7,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.Charset;
 import org.jspecify.annotations.Nullable;
 
-/** A text line by line, without the mark at its beginning. One thread. */
+/** Reads lines that end in LF, CRLF or CR, without the byte order mark. Not thread-safe. */
 public final class Lines implements AutoCloseable {
 
   private static final char MARK = '\uFEFF';
@@ -16,6 +16,7 @@ public final class Lines implements AutoCloseable {
   private final int longest;
   private long number;
   private boolean isTooLong;
+  private boolean isAfterReturn;
 
   /**
    * @param longest of a line, in characters; what is longer is passed over
@@ -30,21 +31,25 @@ public final class Lines implements AutoCloseable {
     StringBuilder line = new StringBuilder();
     isTooLong = false;
     int c = text.read();
+    if (c == '\n' && isAfterReturn) {
+      c = text.read();
+    }
     if (c < 0) {
       return null;
     }
     number++;
-    for (; c >= 0 && c != '\n'; c = text.read()) {
+    for (int length = 1; c >= 0 && c != '\n' && c != '\r'; c = text.read(), length++) {
       if (line.length() < longest) {
         line.append((char) c);
-      } else {
+      } else if (length <= JsonRecords.MAX_LENGTH) {
         isTooLong = true;
+      } else {
+        throw new ImportLimitException(
+            "Line %,d is longer than %,d characters. Remove or shorten it and import again."
+                .formatted(number, JsonRecords.MAX_LENGTH));
       }
     }
-    int end = line.length();
-    if (end > 0 && line.charAt(end - 1) == '\r') {
-      line.setLength(end - 1);
-    }
+    isAfterReturn = c == '\r';
     if (number == 1 && !line.isEmpty() && line.charAt(0) == MARK) {
       line.deleteCharAt(0);
     }
