@@ -4,7 +4,9 @@ import io.kodama.auth.TeamRules;
 import io.kodama.config.Config;
 import io.kodama.exports.Exporter;
 import io.kodama.exports.Exporter.Kind;
+import io.kodama.exports.Exporter.Scope;
 import io.kodama.exports.Exporter.Sum;
+import io.kodama.files.FileVault;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.runtime.StartFailure;
@@ -47,23 +49,22 @@ public final class Exports {
       throw new StartFailure("there is a file " + file + " already");
     }
     Stores stores = installation.stores();
-    String team = new TeamRules(stores.settings(), config.team(), CLOCK).now().name();
     Path unfinished = file.resolveSibling(file.getFileName() + ".part");
     try (Lifecycle lifecycle = new Lifecycle();
         OutputStream out = Files.newOutputStream(unfinished)) {
       FileVaults.Place place =
           FileVaults.open(config, new Metrics(), CLOCK, lifecycle).orElse(null);
-      Exporter exporter =
-          new Exporter(
-              new Exporter.Ports(
-                  stores.exports(),
-                  stores.rooms(),
-                  stores.messages(),
-                  stores.changes(),
-                  stores.emoji(),
-                  place == null ? null : place.files()),
-              told -> progress.accept(told.toString()));
-      Sum sum = exporter.write(out, kind, team, chosen(stores, rooms, person));
+      Scope scope = person != null ? Scope.MEMBER : rooms.isEmpty() ? Scope.SERVER : Scope.ROOMS;
+      Sum sum =
+          write(
+              stores,
+              config,
+              place == null ? null : place.files(),
+              out,
+              kind,
+              scope,
+              chosen(stores, rooms, person),
+              done -> progress.accept(done.toString()));
       Files.move(unfinished, file);
       return sum;
     } catch (IOException e) {
@@ -71,6 +72,33 @@ public final class Exports {
     } finally {
       remove(unfinished);
     }
+  }
+
+  /**
+   * Writes an export to a stream.
+   *
+   * @param vault null if the server stores no files
+   */
+  static Sum write(
+      Stores stores,
+      Config config,
+      @Nullable FileVault vault,
+      OutputStream out,
+      Kind kind,
+      Scope scope,
+      List<RoomId> rooms,
+      Consumer<Exporter.Progress> progress)
+      throws IOException {
+    String team = new TeamRules(stores.settings(), config.team(), CLOCK).now().name();
+    Exporter.Ports ports =
+        new Exporter.Ports(
+            stores.exports(),
+            stores.rooms(),
+            stores.messages(),
+            stores.changes(),
+            stores.emoji(),
+            vault);
+    return new Exporter(ports, progress).write(out, kind, team, rooms);
   }
 
   private static void remove(Path file) throws StartFailure {

@@ -58,6 +58,16 @@ public final class Exporter {
     HTML
   }
 
+  /** Who an export is for, which decides what it contains besides the rooms. */
+  public enum Scope {
+    /** A member of the rooms: only what the API shows that member. */
+    MEMBER,
+    /** An administrator: also the private fields of the users in these rooms. */
+    ROOMS,
+    /** An administrator who moves the whole server: also all other users, and the settings. */
+    SERVER
+  }
+
   /** How far it is. */
   public record Progress(int rooms, int all, long messages) {
 
