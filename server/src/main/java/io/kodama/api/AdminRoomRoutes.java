@@ -1,5 +1,7 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.ADMIN_MANAGE;
+
 import io.kodama.delivery.RoomChange;
 import io.kodama.message.Room;
 import io.kodama.message.RoomId;
@@ -57,7 +59,7 @@ final class AdminRoomRoutes {
   }
 
   List<Endpoint> endpoints() {
-    return List.of(Endpoint.admin("POST", "/admin/rooms", this::create));
+    return List.of(Endpoint.of("POST", "/admin/rooms", ADMIN_MANAGE, this::create));
   }
 
   record NewRooms(@Nullable List<@Nullable Wanted> rooms) {}

@@ -1,5 +1,7 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.ADMIN_MANAGE;
+
 import io.kodama.auth.Accounts;
 import io.kodama.auth.Accounts.Issue;
 import io.kodama.auth.Accounts.Profile;
@@ -47,9 +49,9 @@ final class AdminRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.admin("POST", "/admin/users", this::createUsers),
-        Endpoint.admin("POST", "/admin/tokens", this::issueTokens),
-        Endpoint.admin("POST", "/admin/admins", this::nameAdmins));
+        Endpoint.of("POST", "/admin/users", ADMIN_MANAGE, this::createUsers),
+        Endpoint.of("POST", "/admin/tokens", ADMIN_MANAGE, this::issueTokens),
+        Endpoint.of("POST", "/admin/admins", ADMIN_MANAGE, this::nameAdmins));
   }
 
   record NewUsers(@Nullable List<@Nullable NewUser> users) {}

@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.ADMIN_READ;
+import static io.kodama.api.Permission.USER_READ;
+
 import io.kodama.message.UserId;
 import io.kodama.store.AuditStore;
 import io.kodama.store.AuditStore.Action;
@@ -26,8 +29,8 @@ final class ArchiveRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("GET", "/users/me/archive", this::own),
-        Endpoint.admin("GET", "/admin/users/:user_id/archive", this::ofSomebody));
+        Endpoint.of("GET", "/users/me/archive", USER_READ, this::own),
+        Endpoint.of("GET", "/admin/users/:user_id/archive", ADMIN_READ, this::ofSomebody));
   }
 
   private Answer own(Call call) {

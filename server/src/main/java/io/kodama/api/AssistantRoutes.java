@@ -1,5 +1,9 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.USER_READ;
+import static io.kodama.api.Permission.USER_READ_WRITE;
+import static io.kodama.api.Permission.USER_WRITE;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.api.Problem.Code;
 import io.kodama.auth.Assistants;
@@ -38,9 +42,9 @@ final class AssistantRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("GET", "/auth/assistants", this::list),
-        Endpoint.user("POST", "/auth/assistants", this::add),
-        Endpoint.user("DELETE", "/auth/assistants/:assistant_id", this::remove),
+        Endpoint.of("GET", "/auth/assistants", USER_READ, this::list),
+        Endpoint.of("POST", "/auth/assistants", USER_READ_WRITE, this::add),
+        Endpoint.of("DELETE", "/auth/assistants/:assistant_id", USER_WRITE, this::remove),
         Endpoint.open("POST", PATH, this::ask));
   }
 

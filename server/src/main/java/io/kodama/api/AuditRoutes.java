@@ -1,5 +1,7 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.ADMIN_READ;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.message.UserId;
 import io.kodama.store.AuditStore;
@@ -21,7 +23,7 @@ final class AuditRoutes {
   }
 
   List<Endpoint> endpoints() {
-    return List.of(Endpoint.admin("GET", "/admin/audit", this::page));
+    return List.of(Endpoint.of("GET", "/admin/audit", ADMIN_READ, this::page));
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.USER_WRITE;
+
 import io.kodama.api.Problem.Code;
 import io.kodama.api.RoomViews.UserView;
 import io.kodama.auth.AccountRules;
@@ -43,7 +45,7 @@ final class AuthRoutes {
         Endpoint.open("POST", "/auth/login", this::login),
         Endpoint.open("POST", "/auth/reset", this::reset),
         Endpoint.open("POST", "/auth/refresh", this::refresh),
-        Endpoint.user("POST", "/auth/logout", this::logout));
+        Endpoint.of("POST", "/auth/logout", USER_WRITE, this::logout));
   }
 
   record Login(@Nullable String username, @Nullable String password, @Nullable String deviceId) {}

@@ -10,7 +10,7 @@ import io.kodama.store.UserStore;
 import io.kodama.store.UserStore.User;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out who asks, and whether they may. Thread-safe; may block on the store for API keys. */
@@ -32,38 +32,45 @@ final class Authentication {
   }
 
   /**
-   * @param header of the call
-   * @param endpoint what is asked for
-   * @throws Problem when the call is not for this caller
+   * Authenticates the caller and checks the endpoint's permission.
+   *
+   * @throws Problem 401 without a valid credential, 403 without the permission
    */
-  Caller admit(UnaryOperator<@Nullable String> header, Endpoint endpoint) {
-    String authorization = header.apply("Authorization");
-    boolean isReading = endpoint.method().equals("GET");
-    String inNameOf = header.apply(IN_NAME_OF);
-    if (endpoint.access() == Access.USER && inNameOf != null) {
-      Optional<Caller.Application> application = application(authorization);
-      if (application.isPresent()) {
-        require(application.get(), isReading ? Right.READ : Right.WRITE);
-        return person(inNameOf);
+  Caller admit(Call.Headers headers, Permission permission) {
+    String authorization = headers.get("Authorization");
+    Optional<Caller.Application> key = application(authorization);
+    key.ifPresent(found -> require(permission, found.rights(), "the API key " + found.keyName()));
+    return switch (permission.callers()) {
+      case ANYONE -> key.isPresent() ? key.get() : new Caller.Anonymous();
+      case USERS, USERS_AND_BOTS ->
+          key.isPresent() ? onBehalfOf(headers.get(IN_NAME_OF)) : user(authorization, permission);
+      case ADMINISTRATORS -> key.isPresent() ? key.get() : administrator(authorization, permission);
+    };
+  }
+
+  private static void require(Permission permission, Set<Right> rights, String holder) {
+    for (Right right : Right.values()) {
+      if (permission.rights().contains(right) && !rights.contains(right)) {
+        throw Problem.notAllowed(
+            "%s does not have the %s right"
+                .formatted(holder, right.name().toLowerCase(Locale.ROOT)));
       }
     }
-    Caller caller = admit(authorization, endpoint.access(), endpoint);
-    if (endpoint.access() == Access.ADMIN && caller instanceof Caller.Application application) {
-      require(application, isReading ? Right.READ : Right.MANAGE);
-    }
-    return caller;
   }
 
-  private static void require(Caller.Application application, Right right) {
-    if (!application.rights().contains(right)) {
+  private static void requireOfBot(Permission permission, Set<Right> rights) {
+    if (permission.callers() != Permission.Callers.USERS_AND_BOTS) {
+      throw Problem.notAllowed("bots cannot call this operation");
+    }
+    require(permission, rights, "this bot");
+  }
+
+  /** The user that an API key acts for, without administrator rights. */
+  private Caller onBehalfOf(@Nullable String id) {
+    if (id == null) {
       throw Problem.notAllowed(
-          "the API key %s was made without the right to %s"
-              .formatted(application.keyName(), right.name().toLowerCase(Locale.ROOT)));
+          "this operation needs a user; with an API key, send the user's id in " + IN_NAME_OF);
     }
-  }
-
-  /** Whom an application speaks for; as a person like any, whatever they are here. */
-  private Caller person(String id) {
     UserId userId = UserId.parse(id).orElseThrow(() -> Problem.invalid(IN_NAME_OF + " is no user"));
     User user =
         users
@@ -73,54 +80,23 @@ final class Authentication {
     return new Caller.Person(user.userId(), null, 0, false);
   }
 
-  /**
-   * The same for what is not said by headers alone.
-   *
-   * @param authorization the header of that name
-   */
-  Caller admit(@Nullable String authorization, Access access) {
-    return admit(authorization, access, null);
-  }
-
-  /**
-   * @param endpoint null for something that is only read
-   */
-  private Caller admit(@Nullable String authorization, Access access, @Nullable Endpoint endpoint) {
-    return switch (access) {
-      case PUBLIC ->
-          application(authorization).<Caller>map(c -> c).orElseGet(Caller.Anonymous::new);
-      case USER ->
-          switch (identify(authorization, endpoint)) {
-            case Caller.Person person -> person;
-            case Caller.Application application ->
-                throw Problem.notAllowed(
-                    "an API key is for /admin calls; for this one say in whose name, by "
-                        + IN_NAME_OF);
-            case Caller.Anonymous anonymous -> throw unauthenticated();
-          };
-      case ADMIN ->
-          switch (identify(authorization, endpoint)) {
-            case Caller.Person person when person.admin() -> person;
-            case Caller.Person person -> throw Problem.notAllowed("this is for administrators");
-            case Caller.Application application -> application;
-            case Caller.Anonymous anonymous -> throw unauthenticated();
-          };
-    };
-  }
-
-  private Caller identify(@Nullable String authorization, @Nullable Endpoint endpoint) {
-    Optional<Caller.Application> application = application(authorization);
-    if (application.isPresent()) {
-      return application.get();
+  private Caller administrator(@Nullable String authorization, Permission permission) {
+    Caller.Person person = user(authorization, permission);
+    if (!person.admin()) {
+      throw Problem.notAllowed("this is for administrators");
     }
+    return person;
+  }
+
+  private Caller.Person user(@Nullable String authorization, Permission permission) {
     String token = token(authorization);
     if (token == null) {
-      return new Caller.Anonymous();
+      throw unauthenticated();
     }
     return switch (tokens.verify(token)) {
       case Verified.Valid valid -> {
         if (valid.botRights() != null) {
-          BotRights.require(valid.botRights(), endpoint);
+          requireOfBot(permission, valid.botRights());
         }
         yield new Caller.Person(valid.userId(), valid.deviceId(), valid.signInId(), valid.admin());
       }

@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.ADMIN_MANAGE;
+import static io.kodama.api.Permission.ADMIN_READ;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.api.Problem.Code;
 import io.kodama.auth.Bots;
@@ -51,11 +54,11 @@ final class BotRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.admin("GET", ALL, this::list),
-        Endpoint.admin("POST", ALL, this::add),
-        Endpoint.admin("PATCH", ONE, this::change),
-        Endpoint.admin("POST", ONE + "/token", this::renew),
-        Endpoint.admin("DELETE", ONE, this::remove));
+        Endpoint.of("GET", ALL, ADMIN_READ, this::list),
+        Endpoint.of("POST", ALL, ADMIN_MANAGE, this::add),
+        Endpoint.of("PATCH", ONE, ADMIN_MANAGE, this::change),
+        Endpoint.of("POST", ONE + "/token", ADMIN_MANAGE, this::renew),
+        Endpoint.of("DELETE", ONE, ADMIN_MANAGE, this::remove));
   }
 
   record Wanted(

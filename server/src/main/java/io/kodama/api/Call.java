@@ -41,7 +41,7 @@ record Call(
 
   private static final int MAX_QUERY_TEXT = 256;
 
-  /** The user who asks; only in calls for {@link Access#USER}. */
+  /** The user who asks; only in endpoints that require a user. */
   Caller.Person person() {
     return switch (caller) {
       case Caller.Person person -> person;

@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.READ;
+import static io.kodama.api.Permission.WRITE;
+
 import io.kodama.api.Problem.Code;
 import io.kodama.message.Message;
 import io.kodama.message.MessageText;
@@ -33,12 +36,12 @@ final class ChangeRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("PATCH", MESSAGE, this::edit),
-        Endpoint.user("DELETE", MESSAGE, this::delete),
-        Endpoint.user("PUT", MESSAGE + "/pin", call -> pin(call, true)),
-        Endpoint.user("DELETE", MESSAGE + "/pin", call -> pin(call, false)),
-        Endpoint.user("GET", "/rooms/:room_id/pins", this::pins),
-        Endpoint.user("GET", "/rooms/:room_id/changes", this::since));
+        Endpoint.of("PATCH", MESSAGE, WRITE, this::edit),
+        Endpoint.of("DELETE", MESSAGE, WRITE, this::delete),
+        Endpoint.of("PUT", MESSAGE + "/pin", WRITE, call -> pin(call, true)),
+        Endpoint.of("DELETE", MESSAGE + "/pin", WRITE, call -> pin(call, false)),
+        Endpoint.of("GET", "/rooms/:room_id/pins", READ, this::pins),
+        Endpoint.of("GET", "/rooms/:room_id/changes", READ, this::since));
   }
 
   record Edited(@Nullable String content, @Nullable Long rev) {}

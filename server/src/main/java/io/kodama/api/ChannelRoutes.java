@@ -1,5 +1,9 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.USER_READ;
+import static io.kodama.api.Permission.USER_WRITE;
+import static io.kodama.api.Permission.WRITE;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.message.Role;
 import io.kodama.message.Room;
@@ -39,9 +43,9 @@ final class ChannelRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("GET", "/channels", this::find),
-        Endpoint.user("POST", "/rooms/:room_id/join", this::join),
-        Endpoint.user("POST", "/rooms/:room_id/leave", this::leave));
+        Endpoint.of("GET", "/channels", USER_READ, this::find),
+        Endpoint.of("POST", "/rooms/:room_id/join", USER_WRITE, this::join),
+        Endpoint.of("POST", "/rooms/:room_id/leave", WRITE, this::leave));
   }
 
   record Found(List<Channel> channels) {}

@@ -1,5 +1,9 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.USER_READ;
+import static io.kodama.api.Permission.USER_READ_WRITE;
+import static io.kodama.api.Permission.USER_WRITE;
+
 import io.kodama.message.DeviceId;
 import io.kodama.message.PushKind;
 import io.kodama.store.DeviceStore;
@@ -37,10 +41,10 @@ final class DeviceRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("GET", "/push", call -> Answer.ok(Offered.of(offer))),
-        Endpoint.user("GET", "/devices", this::list),
-        Endpoint.user("PUT", "/devices/:device_id/push", this::subscribe),
-        Endpoint.user("DELETE", "/devices/:device_id/push", this::unsubscribe));
+        Endpoint.of("GET", "/push", USER_READ, call -> Answer.ok(Offered.of(offer))),
+        Endpoint.of("GET", "/devices", USER_READ, this::list),
+        Endpoint.of("PUT", "/devices/:device_id/push", USER_READ_WRITE, this::subscribe),
+        Endpoint.of("DELETE", "/devices/:device_id/push", USER_WRITE, this::unsubscribe));
   }
 
   /** What a client needs to know to ask for notifications. */

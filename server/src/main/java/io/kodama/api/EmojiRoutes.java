@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.READ;
+import static io.kodama.api.Permission.USER_WRITE;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.api.Answer.Bytes;
 import io.kodama.api.Problem.Code;
@@ -45,9 +48,9 @@ final class EmojiRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("GET", "/emoji", this::list),
-        Endpoint.upload("PUT", "/emoji/:name", EmojiMaker.MAX_PICTURE, this::put),
-        Endpoint.user("DELETE", "/emoji/:name", this::remove),
+        Endpoint.of("GET", "/emoji", READ, this::list),
+        Endpoint.upload("PUT", "/emoji/:name", USER_WRITE, EmojiMaker.MAX_PICTURE, this::put),
+        Endpoint.of("DELETE", "/emoji/:name", USER_WRITE, this::remove),
         Endpoint.open("GET", "/emoji/pictures/:picture_id", this::show));
   }
 

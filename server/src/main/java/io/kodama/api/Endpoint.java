@@ -1,12 +1,14 @@
 package io.kodama.api;
 
+import io.kodama.api.Permission.Callers;
+
 /**
  * One call of the API.
  *
  * @param path with parameters as {@code :room_id}, below {@code /api/v1}
  * @param maxBody in bytes
  */
-record Endpoint(String method, String path, Access access, int maxBody, Handler handler) {
+record Endpoint(String method, String path, Permission permission, int maxBody, Handler handler) {
 
   /** Largest body of an ordinary call; of a larger one the caller is authenticated first. */
   static final int ORDINARY_BODY = 256 * 1024;
@@ -37,30 +39,24 @@ record Endpoint(String method, String path, Access access, int maxBody, Handler 
     Answer handle(Call call);
   }
 
+  /** An endpoint that needs no access token. */
   static Endpoint open(String method, String path, Handler handler) {
-    return new Endpoint(method, path, Access.PUBLIC, ORDINARY_BODY, handler);
+    return of(method, path, Permission.PUBLIC, handler);
   }
 
-  static Endpoint user(String method, String path, Handler handler) {
-    return new Endpoint(method, path, Access.USER, ORDINARY_BODY, handler);
+  static Endpoint of(String method, String path, Permission permission, Handler handler) {
+    int maxBody = permission.callers() == Callers.ADMINISTRATORS ? ADMIN_BODY : ORDINARY_BODY;
+    return new Endpoint(method, path, permission, maxBody, handler);
   }
 
-  /** For a user who sends a file: the caller is authenticated first. */
-  static Endpoint upload(String method, String path, int maxBody, Handler handler) {
-    return new Endpoint(method, path, Access.USER, maxBody, handler);
+  /** An endpoint that accepts a small file. The caller is authenticated before it is read. */
+  static Endpoint upload(
+      String method, String path, Permission permission, int maxBody, Handler handler) {
+    return new Endpoint(method, path, permission, maxBody, handler);
   }
 
-  /** For a user who sends a file of any size: {@link Call#stream}. */
-  static Endpoint stream(String method, String path, Handler handler) {
-    return new Endpoint(method, path, Access.USER, STREAMED, handler);
-  }
-
-  /** For an administrator who sends a file of any size: {@link Call#stream}. */
-  static Endpoint adminStream(String method, String path, Handler handler) {
-    return new Endpoint(method, path, Access.ADMIN, STREAMED, handler);
-  }
-
-  static Endpoint admin(String method, String path, Handler handler) {
-    return new Endpoint(method, path, Access.ADMIN, ADMIN_BODY, handler);
+  /** An endpoint whose handler reads a body of any size from {@link Call#stream}. */
+  static Endpoint stream(String method, String path, Permission permission, Handler handler) {
+    return new Endpoint(method, path, permission, STREAMED, handler);
   }
 }

@@ -1,5 +1,7 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.READ;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
@@ -21,7 +23,7 @@ final class EventRoutes {
   }
 
   List<Endpoint> endpoints() {
-    return List.of(Endpoint.user("GET", "/rooms/:room_id/events", this::list));
+    return List.of(Endpoint.of("GET", "/rooms/:room_id/events", READ, this::list));
   }
 
   /** The oldest first, as a room is read. */

@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.ADMIN_READ;
+import static io.kodama.api.Permission.USER_READ;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.auth.TeamRules;
 import io.kodama.store.FileFigureStore;
@@ -20,8 +23,8 @@ final class FigureRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("GET", "/users/me/files", this::own),
-        Endpoint.admin("GET", "/admin/files", this::all));
+        Endpoint.of("GET", "/users/me/files", USER_READ, this::own),
+        Endpoint.of("GET", "/admin/files", ADMIN_READ, this::all));
   }
 
   /**

@@ -107,7 +107,7 @@ final class FileDownloads {
           .verify(file, key)
           .orElseThrow(() -> Problem.notAllowed("this link is over; ask for another"));
     }
-    return switch (authentication.admit(call.headers().get("Authorization"), Access.USER)) {
+    return switch (authentication.admit(call.headers(), Permission.READ)) {
       case Caller.Person person -> person.userId();
       case Caller.Application _, Caller.Anonymous _ -> throw FileRoutes.absent();
     };

@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.READ;
+import static io.kodama.api.Permission.WRITE;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kodama.api.Problem.Code;
@@ -51,10 +54,10 @@ final class FileRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.stream("POST", "/rooms/:room_id/files", this::receive),
-        Endpoint.user("GET", "/rooms/:room_id/files", this::ofRoom),
-        Endpoint.user("DELETE", "/files/:file_id", this::remove),
-        Endpoint.user("POST", "/files/links", this::link));
+        Endpoint.stream("POST", "/rooms/:room_id/files", WRITE, this::receive),
+        Endpoint.of("GET", "/rooms/:room_id/files", READ, this::ofRoom),
+        Endpoint.of("DELETE", "/files/:file_id", WRITE, this::remove),
+        Endpoint.of("POST", "/files/links", READ, this::link));
   }
 
   private Answer receive(Call call) {

@@ -200,7 +200,7 @@ final class Front {
   private Answer run(Exchange exchange, @Nullable Buffer body) {
     try {
       Endpoint endpoint = exchange.endpoint();
-      Caller caller = authentication.admit(exchange.request()::getHeader, endpoint);
+      Caller caller = authentication.admit(exchange.request()::getHeader, endpoint.permission());
       if (!endpoint.isStreamed()) {
         return handle(exchange, caller, body == null ? largeBody(exchange) : body, null);
       }
@@ -231,7 +231,7 @@ final class Front {
   }
 
   private Buffer largeBody(Exchange exchange) {
-    if (exchange.endpoint().access() == Access.ADMIN) {
+    if (exchange.endpoint().permission().callers() == Permission.Callers.ADMINISTRATORS) {
       return exchange.readBody();
     }
     if (!uploads.tryAcquire()) {

@@ -1,5 +1,7 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.READ;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.message.Message;
 import io.kodama.message.RoomId;
@@ -32,8 +34,8 @@ final class HistoryRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("GET", "/rooms/:room_id/messages", this::page),
-        Endpoint.user("GET", ChangeRoutes.MESSAGE, this::one));
+        Endpoint.of("GET", "/rooms/:room_id/messages", READ, this::page),
+        Endpoint.of("GET", ChangeRoutes.MESSAGE, READ, this::one));
   }
 
   /**

@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.ADMIN_MANAGE;
+import static io.kodama.api.Permission.ADMIN_READ;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.message.Attachment;
 import io.kodama.message.Room;
@@ -44,10 +47,10 @@ final class HoldRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.admin("GET", "/admin/holds", this::list),
-        Endpoint.admin("POST", "/admin/holds", this::hold),
-        Endpoint.admin("DELETE", "/admin/holds/:hold_id", this::release),
-        Endpoint.admin("GET", "/admin/holds/:hold_id/archive", this::archive));
+        Endpoint.of("GET", "/admin/holds", ADMIN_READ, this::list),
+        Endpoint.of("POST", "/admin/holds", ADMIN_MANAGE, this::hold),
+        Endpoint.of("DELETE", "/admin/holds/:hold_id", ADMIN_MANAGE, this::release),
+        Endpoint.of("GET", "/admin/holds/:hold_id/archive", ADMIN_READ, this::archive));
   }
 
   record Wanted(@Nullable String roomId, @Nullable String userId, @Nullable String reason) {}

@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.USER_READ;
+import static io.kodama.api.Permission.USER_WRITE;
+
 import io.kodama.api.Problem.Code;
 import io.kodama.auth.Accounts.Profile;
 import io.kodama.auth.Grant;
@@ -73,9 +76,9 @@ final class IdentityRoutes {
         Endpoint.open("POST", "/auth/providers/:provider_id/identity", this::arrive),
         Endpoint.open("POST", "/auth/identity", this::signIn),
         Endpoint.open("POST", "/auth/identity/account", this::register),
-        Endpoint.user("GET", "/auth/identities", this::list),
-        Endpoint.user("POST", "/auth/identities", this::link),
-        Endpoint.user("DELETE", "/auth/identities/:identity_id", this::unlink));
+        Endpoint.of("GET", "/auth/identities", USER_READ, this::list),
+        Endpoint.of("POST", "/auth/identities", USER_WRITE, this::link),
+        Endpoint.of("DELETE", "/auth/identities/:identity_id", USER_WRITE, this::unlink));
   }
 
   record ProviderView(String providerId, String name) {}

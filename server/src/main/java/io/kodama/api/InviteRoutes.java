@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.USER_READ;
+import static io.kodama.api.Permission.USER_WRITE;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.auth.Invitations;
 import io.kodama.auth.TeamRules;
@@ -42,11 +45,11 @@ final class InviteRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("POST", "/invites", this::make),
-        Endpoint.user("GET", "/invites", this::list),
+        Endpoint.of("POST", "/invites", USER_WRITE, this::make),
+        Endpoint.of("GET", "/invites", USER_READ, this::list),
         Endpoint.open("GET", "/invites/:invite", this::look),
-        Endpoint.user("DELETE", "/invites/:invite", this::end),
-        Endpoint.user("POST", "/invites/:invite/accept", this::accept));
+        Endpoint.of("DELETE", "/invites/:invite", USER_WRITE, this::end),
+        Endpoint.of("POST", "/invites/:invite/accept", USER_WRITE, this::accept));
   }
 
   record Wanted(

@@ -1,5 +1,7 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.USER_WRITE;
+
 import io.kodama.admission.RateLimiter.Decision;
 import io.kodama.api.InviteRoutes.InviteView;
 import io.kodama.api.InviteRoutes.Invites;
@@ -57,7 +59,7 @@ final class LetterRoutes {
     return List.of(
         Endpoint.open("POST", "/auth/forgotten", this::forgotten),
         Endpoint.open("POST", "/auth/register/letter", this::join),
-        Endpoint.user("POST", "/invites/letters", this::invite));
+        Endpoint.of("POST", "/invites/letters", USER_WRITE, this::invite));
   }
 
   /**

@@ -1,5 +1,9 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.USER_READ;
+import static io.kodama.api.Permission.USER_READ_WRITE;
+import static io.kodama.api.Permission.USER_WRITE;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
@@ -34,11 +38,11 @@ final class ListenerRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("GET", ALL, this::list),
-        Endpoint.user("POST", ALL, this::add),
-        Endpoint.user("DELETE", ONE, this::remove),
-        Endpoint.user("GET", ONE + "/untold", this::untold),
-        Endpoint.user("POST", ONE + "/untold", this::tellAgain));
+        Endpoint.of("GET", ALL, USER_READ, this::list),
+        Endpoint.of("POST", ALL, USER_READ_WRITE, this::add),
+        Endpoint.of("DELETE", ONE, USER_WRITE, this::remove),
+        Endpoint.of("GET", ONE + "/untold", USER_READ, this::untold),
+        Endpoint.of("POST", ONE + "/untold", USER_WRITE, this::tellAgain));
   }
 
   record Wanted(@Nullable String url) {}

@@ -1,5 +1,7 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.ADMIN_MANAGE;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.live.Keep;
 import io.kodama.live.LiveBus;
@@ -42,7 +44,7 @@ final class LiveEventRoutes {
   }
 
   List<Endpoint> endpoints() {
-    return List.of(Endpoint.admin("POST", "/admin/events", this::publish));
+    return List.of(Endpoint.of("POST", "/admin/events", ADMIN_MANAGE, this::publish));
   }
 
   record Wanted(@Nullable List<@Nullable WantedEvent> events) {}

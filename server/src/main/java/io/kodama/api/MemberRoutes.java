@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.READ;
+import static io.kodama.api.Permission.USER_WRITE;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kodama.delivery.RoomChange;
@@ -53,9 +56,9 @@ final class MemberRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("GET", "/rooms/:room_id/members", this::list),
-        Endpoint.user("PUT", "/rooms/:room_id/members/:user_id", this::put),
-        Endpoint.user("DELETE", "/rooms/:room_id/members/:user_id", this::remove));
+        Endpoint.of("GET", "/rooms/:room_id/members", READ, this::list),
+        Endpoint.of("PUT", "/rooms/:room_id/members/:user_id", USER_WRITE, this::put),
+        Endpoint.of("DELETE", "/rooms/:room_id/members/:user_id", USER_WRITE, this::remove));
   }
 
   record Wanted(@Nullable String role) {}

@@ -1,5 +1,7 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.READ;
+
 import io.kodama.store.ChangeStore;
 import io.kodama.store.MentionStore;
 import java.util.List;
@@ -16,7 +18,7 @@ final class MentionRoutes {
   }
 
   List<Endpoint> endpoints() {
-    return List.of(Endpoint.user("GET", "/mentions", this::list));
+    return List.of(Endpoint.of("GET", "/mentions", READ, this::list));
   }
 
   private Answer list(Call call) {

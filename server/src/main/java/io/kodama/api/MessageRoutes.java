@@ -1,5 +1,7 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.WRITE;
+
 import io.kodama.api.Fields.ButtonFields;
 import io.kodama.intake.Submission;
 import io.kodama.message.Button;
@@ -25,7 +27,7 @@ final class MessageRoutes {
   }
 
   List<Endpoint> endpoints() {
-    return List.of(Endpoint.user("POST", "/rooms/:room_id/messages", this::send));
+    return List.of(Endpoint.of("POST", "/rooms/:room_id/messages", WRITE, this::send));
   }
 
   record Sent(

@@ -1,5 +1,9 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.ADMIN_MANAGE;
+import static io.kodama.api.Permission.ADMIN_READ;
+import static io.kodama.api.Permission.USER_READ;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import io.kodama.api.Moves.Export;
@@ -47,12 +51,12 @@ final class MoveRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.adminStream("POST", "/admin/imports", this::begin),
-        Endpoint.admin("GET", "/admin/imports/:import_id", this::look),
-        Endpoint.admin("POST", "/admin/exports", this::prepare),
-        Endpoint.admin("GET", "/admin/exports/:export_id", this::lookAtExport),
+        Endpoint.stream("POST", "/admin/imports", ADMIN_MANAGE, this::begin),
+        Endpoint.of("GET", "/admin/imports/:import_id", ADMIN_READ, this::look),
+        Endpoint.of("POST", "/admin/exports", ADMIN_MANAGE, this::prepare),
+        Endpoint.of("GET", "/admin/exports/:export_id", ADMIN_READ, this::lookAtExport),
         Endpoint.open("GET", "/exports/:export_id", this::takeAll),
-        Endpoint.user("GET", "/rooms/:room_id/export", this::take));
+        Endpoint.of("GET", "/rooms/:room_id/export", USER_READ, this::take));
   }
 
   /**

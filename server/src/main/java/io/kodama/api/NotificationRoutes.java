@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.USER_READ;
+import static io.kodama.api.Permission.USER_WRITE;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.message.Notify;
 import io.kodama.store.DeviceStore;
@@ -32,10 +35,10 @@ final class NotificationRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("GET", "/users/me/notifications", this::general),
-        Endpoint.user("PUT", "/users/me/notifications", this::setGeneral),
-        Endpoint.user("GET", "/rooms/:room_id/notifications", this::ofRoom),
-        Endpoint.user("PUT", "/rooms/:room_id/notifications", this::setOfRoom));
+        Endpoint.of("GET", "/users/me/notifications", USER_READ, this::general),
+        Endpoint.of("PUT", "/users/me/notifications", USER_WRITE, this::setGeneral),
+        Endpoint.of("GET", "/rooms/:room_id/notifications", USER_READ, this::ofRoom),
+        Endpoint.of("PUT", "/rooms/:room_id/notifications", USER_WRITE, this::setOfRoom));
   }
 
   record General(@Nullable String level, @Nullable Quiet quietHours) {

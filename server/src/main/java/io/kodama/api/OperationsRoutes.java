@@ -1,5 +1,7 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.ADMIN_READ;
+
 import io.kodama.operations.ProcessSample;
 import io.kodama.operations.Samples;
 import io.kodama.operations.SystemSample;
@@ -26,7 +28,7 @@ final class OperationsRoutes {
   }
 
   List<Endpoint> endpoints() {
-    return List.of(Endpoint.admin("GET", "/admin/metrics", this::metrics));
+    return List.of(Endpoint.of("GET", "/admin/metrics", ADMIN_READ, this::metrics));
   }
 
   record Answered(

@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.USER_READ;
+import static io.kodama.api.Permission.USER_WRITE;
+
 import io.kodama.api.Problem.Code;
 import io.kodama.auth.Grant;
 import io.kodama.auth.Identities;
@@ -47,10 +50,10 @@ final class PasskeyRoutes {
     return List.of(
         Endpoint.open("POST", "/auth/passkeys/options", this::toUse),
         Endpoint.open("POST", "/auth/passkeys/sign-in", this::signIn),
-        Endpoint.user("GET", "/auth/passkeys", this::list),
-        Endpoint.user("POST", "/auth/passkeys/new", this::toMake),
-        Endpoint.user("POST", "/auth/passkeys", this::add),
-        Endpoint.user("DELETE", "/auth/passkeys/:passkey_id", this::remove));
+        Endpoint.of("GET", "/auth/passkeys", USER_READ, this::list),
+        Endpoint.of("POST", "/auth/passkeys/new", USER_WRITE, this::toMake),
+        Endpoint.of("POST", "/auth/passkeys", USER_WRITE, this::add),
+        Endpoint.of("DELETE", "/auth/passkeys/:passkey_id", USER_WRITE, this::remove));
   }
 
   record Offer(String options, String ticket) {

@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.ADMIN_MANAGE;
+import static io.kodama.api.Permission.ADMIN_READ;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.api.Problem.Code;
 import io.kodama.auth.People;
@@ -50,10 +53,10 @@ final class PeopleRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.admin("GET", "/admin/users", this::list),
-        Endpoint.admin("PATCH", "/admin/users/:user_id", this::change),
-        Endpoint.admin("DELETE", "/admin/users/:user_id", this::remove),
-        Endpoint.admin("POST", "/admin/users/:user_id/reset", this::reset));
+        Endpoint.of("GET", "/admin/users", ADMIN_READ, this::list),
+        Endpoint.of("PATCH", "/admin/users/:user_id", ADMIN_MANAGE, this::change),
+        Endpoint.of("DELETE", "/admin/users/:user_id", ADMIN_MANAGE, this::remove),
+        Endpoint.of("POST", "/admin/users/:user_id/reset", ADMIN_MANAGE, this::reset));
   }
 
   record Wanted(

@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.ADMIN_MANAGE;
+import static io.kodama.api.Permission.ADMIN_READ;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.api.Problem.Code;
 import io.kodama.auth.AccountRules;
@@ -37,9 +40,10 @@ final class PersonIdentityRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.admin("GET", "/admin/users/:user_id/identities", this::list),
-        Endpoint.admin("POST", "/admin/users/:user_id/identities", this::expect),
-        Endpoint.admin("DELETE", "/admin/users/:user_id/identities/:identity_id", this::end));
+        Endpoint.of("GET", "/admin/users/:user_id/identities", ADMIN_READ, this::list),
+        Endpoint.of("POST", "/admin/users/:user_id/identities", ADMIN_MANAGE, this::expect),
+        Endpoint.of(
+            "DELETE", "/admin/users/:user_id/identities/:identity_id", ADMIN_MANAGE, this::end));
   }
 
   record Wanted(@Nullable String providerId, @Nullable String subject, @Nullable String email) {}

@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.ADMIN_MANAGE;
+import static io.kodama.api.Permission.ADMIN_READ;
+
 import io.kodama.api.SignInRoutes.SignInView;
 import io.kodama.api.SignInRoutes.SignIns;
 import io.kodama.auth.Accounts;
@@ -27,9 +30,10 @@ final class PersonSignInRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.admin("GET", "/admin/users/:user_id/sign-ins", this::list),
-        Endpoint.admin("DELETE", "/admin/users/:user_id/sign-ins", this::endAll),
-        Endpoint.admin("DELETE", "/admin/users/:user_id/sign-ins/:sign_in_id", this::end));
+        Endpoint.of("GET", "/admin/users/:user_id/sign-ins", ADMIN_READ, this::list),
+        Endpoint.of("DELETE", "/admin/users/:user_id/sign-ins", ADMIN_MANAGE, this::endAll),
+        Endpoint.of(
+            "DELETE", "/admin/users/:user_id/sign-ins/:sign_in_id", ADMIN_MANAGE, this::end));
   }
 
   private Answer list(Call call) {

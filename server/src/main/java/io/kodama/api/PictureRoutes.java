@@ -1,5 +1,7 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.WRITE;
+
 import io.kodama.api.Answer.Bytes;
 import io.kodama.api.Problem.Code;
 import io.kodama.api.UserRoutes.Self;
@@ -49,8 +51,8 @@ final class PictureRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.upload("PUT", "/users/me/picture", MAX_BODY, this::put),
-        Endpoint.user("DELETE", "/users/me/picture", this::remove),
+        Endpoint.upload("PUT", "/users/me/picture", WRITE, MAX_BODY, this::put),
+        Endpoint.of("DELETE", "/users/me/picture", WRITE, this::remove),
         Endpoint.open("GET", "/pictures/:picture_id", this::show));
   }
 

@@ -1,5 +1,9 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.READ;
+import static io.kodama.api.Permission.USER_WRITE;
+import static io.kodama.api.Permission.WRITE;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.api.Fields.ButtonFields;
 import io.kodama.api.Problem.Code;
@@ -83,9 +87,9 @@ final class ProgramRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("GET", COMMANDS, this::commands),
-        Endpoint.user("POST", COMMANDS, this::run),
-        Endpoint.user("POST", ChangeRoutes.MESSAGE + "/buttons/:button_id", this::press));
+        Endpoint.of("GET", COMMANDS, READ, this::commands),
+        Endpoint.of("POST", COMMANDS, USER_WRITE, this::run),
+        Endpoint.of("POST", ChangeRoutes.MESSAGE + "/buttons/:button_id", WRITE, this::press));
   }
 
   /**

@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.READ;
+import static io.kodama.api.Permission.WRITE;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.message.Message;
 import io.kodama.message.Reaction;
@@ -33,9 +36,9 @@ final class ReactionRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("GET", REACTIONS, this::list),
-        Endpoint.user("PUT", REACTIONS + "/:reaction", call -> react(call, true)),
-        Endpoint.user("DELETE", REACTIONS + "/:reaction", call -> react(call, false)));
+        Endpoint.of("GET", REACTIONS, READ, this::list),
+        Endpoint.of("PUT", REACTIONS + "/:reaction", WRITE, call -> react(call, true)),
+        Endpoint.of("DELETE", REACTIONS + "/:reaction", WRITE, call -> react(call, false)));
   }
 
   record Reactors(

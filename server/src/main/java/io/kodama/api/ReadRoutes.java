@@ -1,5 +1,7 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.WRITE;
+
 import io.kodama.delivery.RoomSignal;
 import io.kodama.message.RoomId;
 import io.kodama.store.RoomStore;
@@ -24,8 +26,8 @@ final class ReadRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("POST", "/rooms/:room_id/read", this::read),
-        Endpoint.user("POST", "/rooms/:room_id/unread", this::unread));
+        Endpoint.of("POST", "/rooms/:room_id/read", WRITE, this::read),
+        Endpoint.of("POST", "/rooms/:room_id/unread", WRITE, this::unread));
   }
 
   record Mark(@Nullable Long seq) {}

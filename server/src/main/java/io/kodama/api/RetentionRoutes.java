@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.USER_READ;
+import static io.kodama.api.Permission.USER_WRITE;
+
 import io.kodama.auth.TeamRules;
 import io.kodama.config.TeamConfig;
 import io.kodama.config.TeamConfig.RuledBy;
@@ -34,9 +37,9 @@ final class RetentionRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("GET", "/rooms/:room_id/retention", this::read),
-        Endpoint.user("PUT", "/rooms/:room_id/retention", this::choose),
-        Endpoint.user("DELETE", "/rooms/:room_id/retention", this::follow));
+        Endpoint.of("GET", "/rooms/:room_id/retention", USER_READ, this::read),
+        Endpoint.of("PUT", "/rooms/:room_id/retention", USER_WRITE, this::choose),
+        Endpoint.of("DELETE", "/rooms/:room_id/retention", USER_WRITE, this::follow));
   }
 
   record Rule(@Nullable Long retentionDays) {}

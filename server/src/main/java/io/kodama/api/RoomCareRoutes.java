@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.ADMIN_MANAGE;
+import static io.kodama.api.Permission.ADMIN_READ;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.api.RoomViews.UserView;
 import io.kodama.message.RoomId;
@@ -37,10 +40,10 @@ final class RoomCareRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.admin("GET", "/admin/rooms", this::list),
-        Endpoint.admin("PATCH", "/admin/rooms/:room_id", this::change),
-        Endpoint.admin("DELETE", "/admin/rooms/:room_id", this::delete),
-        Endpoint.admin("GET", "/admin/rooms/:room_id/successors", this::successors));
+        Endpoint.of("GET", "/admin/rooms", ADMIN_READ, this::list),
+        Endpoint.of("PATCH", "/admin/rooms/:room_id", ADMIN_MANAGE, this::change),
+        Endpoint.of("DELETE", "/admin/rooms/:room_id", ADMIN_MANAGE, this::delete),
+        Endpoint.of("GET", "/admin/rooms/:room_id/successors", ADMIN_READ, this::successors));
   }
 
   record Change(@Nullable String ownerId, @Nullable Boolean archived) {}

@@ -1,5 +1,7 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.USER_WRITE;
+
 import io.kodama.message.EventsFrom;
 import io.kodama.message.Role;
 import io.kodama.message.Room;
@@ -27,8 +29,8 @@ final class RoomChangeRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("PATCH", "/rooms/:room_id", this::change),
-        Endpoint.user("DELETE", "/rooms/:room_id", this::delete));
+        Endpoint.of("PATCH", "/rooms/:room_id", USER_WRITE, this::change),
+        Endpoint.of("DELETE", "/rooms/:room_id", USER_WRITE, this::delete));
   }
 
   record Change(@Nullable String name, @Nullable Boolean archived, @Nullable String eventsFrom) {}

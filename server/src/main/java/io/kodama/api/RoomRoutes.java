@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.READ;
+import static io.kodama.api.Permission.USER_WRITE;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.api.RoomViews.RoomView;
 import io.kodama.message.Room;
@@ -49,9 +52,9 @@ final class RoomRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("POST", "/rooms", this::create),
-        Endpoint.user("GET", "/rooms", this::list),
-        Endpoint.user("GET", "/rooms/:room_id", this::one));
+        Endpoint.of("POST", "/rooms", USER_WRITE, this::create),
+        Endpoint.of("GET", "/rooms", READ, this::list),
+        Endpoint.of("GET", "/rooms/:room_id", READ, this::one));
   }
 
   record Wanted(

@@ -1,5 +1,7 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.ADMIN_MANAGE;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.auth.People;
 import io.kodama.roster.Encoding;
@@ -26,7 +28,7 @@ final class RosterRoutes {
   }
 
   List<Endpoint> endpoints() {
-    return List.of(Endpoint.admin("POST", "/admin/people/preview", this::preview));
+    return List.of(Endpoint.of("POST", "/admin/people/preview", ADMIN_MANAGE, this::preview));
   }
 
   /**

@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.READ;
+import static io.kodama.api.Permission.WRITE;
+
 import io.kodama.api.Problem.Code;
 import io.kodama.message.MessageId;
 import io.kodama.store.ChangeStore;
@@ -23,9 +26,9 @@ final class SavedRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("GET", "/saved", this::list),
-        Endpoint.user("PUT", ONE, this::save),
-        Endpoint.user("DELETE", ONE, this::unsave));
+        Endpoint.of("GET", "/saved", READ, this::list),
+        Endpoint.of("PUT", ONE, WRITE, this::save),
+        Endpoint.of("DELETE", ONE, WRITE, this::unsave));
   }
 
   private Answer list(Call call) {

@@ -1,5 +1,7 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.READ;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kodama.finding.Finder;
@@ -45,7 +47,7 @@ final class SearchRoutes {
   }
 
   List<Endpoint> endpoints() {
-    return List.of(Endpoint.user("GET", "/search", this::search));
+    return List.of(Endpoint.of("GET", "/search", READ, this::search));
   }
 
   record Hits(

@@ -1,5 +1,9 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.ADMIN_MANAGE;
+import static io.kodama.api.Permission.USER_READ;
+import static io.kodama.api.Permission.USER_WRITE;
+
 import io.kodama.api.Problem.Code;
 import io.kodama.auth.Accounts;
 import io.kodama.auth.Grant;
@@ -54,11 +58,11 @@ final class SecondStepRoutes {
   List<Endpoint> endpoints() {
     return List.of(
         Endpoint.open("POST", "/auth/second-step/sign-in", this::signIn),
-        Endpoint.user("GET", "/auth/second-step", this::look),
-        Endpoint.user("POST", "/auth/second-step", this::prepare),
-        Endpoint.user("PUT", "/auth/second-step", this::turnOn),
-        Endpoint.user("POST", "/auth/second-step/end", this::turnOff),
-        Endpoint.admin("DELETE", "/admin/users/:user_id/second-step", this::takeAway));
+        Endpoint.of("GET", "/auth/second-step", USER_READ, this::look),
+        Endpoint.of("POST", "/auth/second-step", USER_WRITE, this::prepare),
+        Endpoint.of("PUT", "/auth/second-step", USER_WRITE, this::turnOn),
+        Endpoint.of("POST", "/auth/second-step/end", USER_WRITE, this::turnOff),
+        Endpoint.of("DELETE", "/admin/users/:user_id/second-step", ADMIN_MANAGE, this::takeAway));
   }
 
   record Typed(@Nullable String ticket, @Nullable String code) {}

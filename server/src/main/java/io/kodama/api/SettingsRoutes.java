@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.ADMIN_MANAGE;
+import static io.kodama.api.Permission.ADMIN_READ;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.auth.TeamRules;
 import io.kodama.config.TeamChoices;
@@ -34,8 +37,8 @@ final class SettingsRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.admin("GET", "/admin/settings", this::read),
-        Endpoint.admin("PATCH", "/admin/settings", this::change));
+        Endpoint.of("GET", "/admin/settings", ADMIN_READ, this::read),
+        Endpoint.of("PATCH", "/admin/settings", ADMIN_MANAGE, this::change));
   }
 
   record Change(

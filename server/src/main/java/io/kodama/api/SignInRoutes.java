@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.USER_READ;
+import static io.kodama.api.Permission.USER_WRITE;
+
 import io.kodama.api.Problem.Code;
 import io.kodama.auth.Accounts;
 import io.kodama.message.DeviceId;
@@ -24,10 +27,10 @@ final class SignInRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("GET", "/auth/sign-ins", this::list),
-        Endpoint.user("DELETE", "/auth/sign-ins", this::endOthers),
-        Endpoint.user("DELETE", "/auth/sign-ins/:sign_in_id", this::end),
-        Endpoint.user("PUT", "/auth/password", this::changePassword));
+        Endpoint.of("GET", "/auth/sign-ins", USER_READ, this::list),
+        Endpoint.of("DELETE", "/auth/sign-ins", USER_WRITE, this::endOthers),
+        Endpoint.of("DELETE", "/auth/sign-ins/:sign_in_id", USER_WRITE, this::end),
+        Endpoint.of("PUT", "/auth/password", USER_WRITE, this::changePassword));
   }
 
   record SignInView(

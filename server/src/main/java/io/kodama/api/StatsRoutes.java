@@ -1,5 +1,7 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.ADMIN_READ;
+
 import io.kodama.presence.Presence;
 import io.kodama.store.RoomStore;
 import io.kodama.store.RoomStore.Totals;
@@ -26,7 +28,7 @@ final class StatsRoutes {
   }
 
   List<Endpoint> endpoints() {
-    return List.of(Endpoint.admin("GET", "/stats", this::stats));
+    return List.of(Endpoint.of("GET", "/stats", ADMIN_READ, this::stats));
   }
 
   record Stats(

@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.READ;
+import static io.kodama.api.Permission.WRITE;
+
 import io.kodama.message.RoomId;
 import io.kodama.store.CursorStore;
 import java.util.HashMap;
@@ -18,7 +21,8 @@ final class SyncRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("GET", "/sync", this::read), Endpoint.user("PUT", "/sync", this::advance));
+        Endpoint.of("GET", "/sync", READ, this::read),
+        Endpoint.of("PUT", "/sync", WRITE, this::advance));
   }
 
   record Positions(List<Position> rooms) {}

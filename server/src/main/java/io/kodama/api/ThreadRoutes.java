@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.READ;
+import static io.kodama.api.Permission.WRITE;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.message.Message;
 import io.kodama.message.RoomId;
@@ -29,10 +32,11 @@ final class ThreadRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("GET", "/threads", this::list),
-        Endpoint.user("POST", ChangeRoutes.MESSAGE + "/thread/read", this::read),
-        Endpoint.user("PUT", ChangeRoutes.MESSAGE + "/follow", call -> follow(call, true)),
-        Endpoint.user("DELETE", ChangeRoutes.MESSAGE + "/follow", call -> follow(call, false)));
+        Endpoint.of("GET", "/threads", READ, this::list),
+        Endpoint.of("POST", ChangeRoutes.MESSAGE + "/thread/read", WRITE, this::read),
+        Endpoint.of("PUT", ChangeRoutes.MESSAGE + "/follow", WRITE, call -> follow(call, true)),
+        Endpoint.of(
+            "DELETE", ChangeRoutes.MESSAGE + "/follow", WRITE, call -> follow(call, false)));
   }
 
   record Threads(

@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.READ;
+import static io.kodama.api.Permission.WRITE;
+
 import io.kodama.api.Problem.Code;
 import io.kodama.attachments.Metadata;
 import io.kodama.attachments.Uploads;
@@ -61,12 +64,12 @@ final class UploadRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.stream("POST", BEGUN, this::begin),
-        Endpoint.user("HEAD", ONE, this::look),
-        Endpoint.user("GET", ONE, this::file),
-        Endpoint.stream("PATCH", ONE, this::append),
-        Endpoint.stream("POST", ONE, this::instead),
-        Endpoint.user("DELETE", ONE, this::end));
+        Endpoint.stream("POST", BEGUN, WRITE, this::begin),
+        Endpoint.of("HEAD", ONE, WRITE, this::look),
+        Endpoint.of("GET", ONE, READ, this::file),
+        Endpoint.stream("PATCH", ONE, WRITE, this::append),
+        Endpoint.stream("POST", ONE, WRITE, this::instead),
+        Endpoint.of("DELETE", ONE, WRITE, this::end));
   }
 
   /** Says what every answer says, whatever it will be, and what this server can. Event loop. */

@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.READ;
+import static io.kodama.api.Permission.WRITE;
+
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kodama.api.Problem.Code;
 import io.kodama.api.ProfileFields.HoursFields;
@@ -43,11 +46,11 @@ final class UserRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("GET", "/users/me", this::me),
-        Endpoint.user("PATCH", "/users/me", this::change),
-        Endpoint.user("GET", "/users", this::search),
-        Endpoint.user("GET", "/users/:user_id", this::one),
-        Endpoint.user("GET", "/users/:user_id/presence", this::presence));
+        Endpoint.of("GET", "/users/me", READ, this::me),
+        Endpoint.of("PATCH", "/users/me", WRITE, this::change),
+        Endpoint.of("GET", "/users", READ, this::search),
+        Endpoint.of("GET", "/users/:user_id", READ, this::one),
+        Endpoint.of("GET", "/users/:user_id/presence", READ, this::presence));
   }
 
   /**

@@ -1,5 +1,8 @@
 package io.kodama.api;
 
+import static io.kodama.api.Permission.USER_READ;
+import static io.kodama.api.Permission.USER_WRITE;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.auth.Webhooks;
@@ -70,9 +73,9 @@ final class WebhookRoutes {
 
   List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.user("GET", "/rooms/:room_id/webhooks", this::list),
-        Endpoint.user("POST", "/rooms/:room_id/webhooks", this::make),
-        Endpoint.user("DELETE", "/rooms/:room_id/webhooks/:webhook_id", this::end),
+        Endpoint.of("GET", "/rooms/:room_id/webhooks", USER_READ, this::list),
+        Endpoint.of("POST", "/rooms/:room_id/webhooks", USER_WRITE, this::make),
+        Endpoint.of("DELETE", "/rooms/:room_id/webhooks/:webhook_id", USER_WRITE, this::end),
         Endpoint.open("POST", "/webhooks/:secret", this::take));
   }
 

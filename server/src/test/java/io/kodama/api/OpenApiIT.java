@@ -48,10 +48,10 @@ class OpenApiIT {
               .findFirst()
               .orElseThrow();
       List<String> expected =
-          switch (endpoint.access()) {
-            case PUBLIC -> List.<String>of();
-            case USER -> List.of("access_token");
-            case ADMIN -> List.of("access_token", "api_key");
+          switch (endpoint.permission().callers()) {
+            case ANYONE -> List.<String>of();
+            case USERS, USERS_AND_BOTS -> List.of("access_token");
+            case ADMINISTRATORS -> List.of("access_token", "api_key");
           };
       assertThat(api.description().schemes(operation))
           .as(operation.name())
