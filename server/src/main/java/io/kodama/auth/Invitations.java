@@ -68,6 +68,15 @@ public final class Invitations {
         : Optional.empty();
   }
 
+  /**
+   * Returns a single-use invitation for an email address without storing it. Its code is generated
+   * when the email is sent and appears only there, so using the code proves the address.
+   */
+  public Invite draft(UserId user, List<RoomId> rooms, String email, Duration lifetime) {
+    Instant now = clock.instant();
+    return new Invite(ids.getAsLong(), user, rooms, 1, now, now.plus(lifetime), email, null);
+  }
+
   /** A new code for one that is to be sent; nothing when it is not good any more. */
   public Optional<Addressed> address(long id) {
     String code = secrets.newCode();

@@ -68,7 +68,7 @@ class ArchitectureTest {
     // ports
     row("ingest", "message");
     row("store", "message", "config");
-    row("delivery", "message");
+    row("delivery", "message", "runtime");
     row("presence", "message");
     row("live", "message");
     row("admission", "config");
@@ -79,7 +79,7 @@ class ArchitectureTest {
     row("ids");
     row("search", "message");
     row("balance");
-    row("operations", "telemetry");
+    row("operations", "runtime", "telemetry");
     // adapters
     row("redis", "config", "runtime", "telemetry");
     row("ingest.memory", "ingest", "message", "config", "telemetry", "runtime");
@@ -169,12 +169,21 @@ class ArchitectureTest {
     row("backup", "config", "files.s3", "runtime", "store.postgres", "telemetry");
     row("slack");
     row("mcp");
-    row("imports", "attachments", "auth", "message", "roster", "runtime", "slack", "store");
+    row(
+        "imports",
+        "attachments",
+        "auth",
+        "config",
+        "message",
+        "roster",
+        "runtime",
+        "slack",
+        "store");
     row("imports.slack", "imports", "slack");
     row("imports.mattermost", "imports", "slack");
     row("imports.line", "imports");
-    row("imports.own", "imports");
-    row("exports", "files", "message", "runtime", "slack", "store");
+    row("imports.own", "config", "imports", "message", "store");
+    row("exports", "config", "files", "message", "runtime", "slack", "store");
     row(
         "command", "app", "auth", "backup", "config", "demo", "exports", "imports", "message",
         "runtime", "store");
@@ -212,7 +221,7 @@ class ArchitectureTest {
           Map.entry("io.modelcontextprotocol..", Set.of("mcp")),
           Map.entry("org.commonmark..", Set.of("exports")),
           Map.entry("io.micrometer..", Set.of("telemetry")),
-          Map.entry("com.nimbusds..", Set.of("auth", "auth.openid")),
+          Map.entry("com.nimbusds..", Set.of("auth", "auth.openid", "mail.smtp")),
           Map.entry("net.minidev..", Set.of("auth.openid")),
           Map.entry("com.webauthn4j..", Set.of("auth.passkey")),
           Map.entry("com.eatthepath..", Set.of("auth")),
