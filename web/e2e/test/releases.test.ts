@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { expect, inject, it } from "vitest";
 import WebSocket from "ws";
 import { chat } from "../../../server/src/test/resources/releases/1/programs/chat.js";
+import { helpDesk } from "../../../server/src/test/resources/releases/2/programs/help-desk.js";
 
 it("should run a program of release 1", async () => {
   const said = await chat(
@@ -11,4 +12,14 @@ it("should run a program of release 1", async () => {
   );
 
   expect(said).toEqual(["1 こんにちは", "2 Hello"]);
+});
+
+it("should run a program of release 2", async () => {
+  const messages = await helpDesk(
+    inject("url"),
+    WebSocket as unknown as typeof globalThis.WebSocket,
+    randomUUID().slice(0, 8),
+  );
+
+  expect(messages).toEqual(["The whole log", "Second floor", "Back online"]);
 });

@@ -6,7 +6,9 @@ import io.kodama.command.Main;
 import io.kodama.local.PostgresServer;
 import io.kodama.releases.Archive;
 import io.kodama.releases.Calls;
+import io.kodama.releases.Counterparts;
 import io.kodama.releases.DatabaseText;
+import io.kodama.releases.FolderText;
 import io.kodama.releases.Programs;
 import io.kodama.releases.Release;
 import io.kodama.releases.Visit;
@@ -29,6 +31,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,8 +42,21 @@ import picocli.CommandLine;
 /** Today's server on what the servers of earlier releases left. */
 class ReleasedDataIT {
 
-  /** Among the people are devices that want to be notified, at addresses of nobody. */
-  private static final Map<String, String> SETTINGS = Map.of("push.log", "true", "push.wait", "5m");
+  /** Moves deadlines as if the recorded server had been running until a moment ago. */
+  private static final Map<String, String> DEADLINES =
+      Map.of(
+          "refresh_tokens",
+          "expires_at = now() + interval '30 days'",
+          "codes",
+          "expires_at = now() + (expires_at - created_at)",
+          "profiles",
+          "status_until = now() + interval '1 day' WHERE status_until IS NOT NULL",
+          "uploads",
+          "expires_at = now() + interval '1 day'",
+          "letters",
+          "created_at = now(), due_at = now()",
+          "import_runs",
+          "updated_at = now()");
 
   /** Whose people use everything; the programs are run beside them. */
   private static final String TEAM = "team";
@@ -59,12 +76,8 @@ class ReleasedDataIT {
     }
   }
 
-  private static List<Release> recorded() {
-    return Release.all().stream().filter(release -> Files.exists(release.data())).toList();
-  }
-
   static List<Left> left() {
-    return recorded().stream()
+    return Release.all().stream()
         .flatMap(release -> Archive.folders(release).stream().map(data -> new Left(release, data)))
         .toList();
   }
@@ -73,20 +86,32 @@ class ReleasedDataIT {
   @MethodSource("left")
   void shouldServeEverybodyAsBefore(Left left, @TempDir Path programs, @TempDir Path kept)
       throws Exception {
-    Archive archive = Archive.read(left.folder());
-    layOut(left, archive);
-    try (Server server = Server.start(TestServers.config(folder, SETTINGS));
+    try (Counterparts counterparts = new Counterparts();
         HttpClient http = HttpClient.newHttpClient()) {
-      assertThat(folder.resolve("before-upgrade")).as("the way back").isNotEmptyDirectory();
-      Visit visit = new Visit(new Calls(http, URI.create(server.url())), archive, left.folder());
-      visit.findEverything();
-      visit.sendOn();
-      visit.refresh();
-      visit.signIn();
-      visit.callAsBackend();
-      if (left.folder().endsWith(TEAM)) {
-        Programs.run(left.release(), programs, server.url(), archive.apiKey(), kept.toString());
+      Archive archive = Archive.read(left.folder(), counterparts);
+      layOut(left, archive, counterparts);
+      try (Server server = Server.start(TestServers.config(folder, counterparts.settings()))) {
+        if (needsMigration(left)) {
+          assertThat(folder.resolve("before-upgrade")).as("the way back").isNotEmptyDirectory();
+        }
+        Visit visit = new Visit(new Calls(http, URI.create(server.url())), archive, left.folder());
+        visit.findEverything();
+        visit.sendOn();
+        visit.refresh();
+        visit.signIn();
+        visit.callAsBackend();
+        visit.useCredentials(counterparts);
+        if (left.folder().endsWith(TEAM)) {
+          Programs.run(left.release(), programs, server.url(), archive.apiKey(), kept.toString());
+        }
       }
+    }
+  }
+
+  private static boolean needsMigration(Left left) throws IOException {
+    String rows = Files.readString(left.folder().resolve(Archive.ROWS));
+    try (Stream<Path> migrations = Files.list(Path.of("src/main/resources/db/migration"))) {
+      return migrations.anyMatch(file -> !rows.contains(file.getFileName().toString()));
     }
   }
 
@@ -94,7 +119,7 @@ class ReleasedDataIT {
    * The data folder as the release left it: where files lie is written down here once more, so that
    * a server that looks for them elsewhere does not find them.
    */
-  private void layOut(Left left, Archive archive) throws Exception {
+  private void layOut(Left left, Archive archive, Counterparts counterparts) throws Exception {
     TestServers.installation(folder);
     assertThat(folder.resolve("postgres/data/PG_VERSION"))
         .as("the data folder of %s is of this PostgreSQL, and no other can open it", left)
@@ -105,19 +130,27 @@ class ReleasedDataIT {
       try (Statement statement = connection.createStatement()) {
         statement.execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
       }
-      load(connection, left);
+      load(connection, left, counterparts::fromPlaceholders);
+    }
+    Path files = left.folder().resolve(Archive.FILES);
+    if (Files.exists(files)) {
+      FolderText.write(folder, Files.readString(files));
     }
     Path keys = Files.copy(left.folder().resolve(Archive.KEYS), folder.resolve("keys.json"));
     Files.setPosixFilePermissions(keys, PosixFilePermissions.fromString("rw-------"));
   }
 
-  private static void load(Connection connection, Left left) throws SQLException, IOException {
+  private static void load(Connection connection, Left left, UnaryOperator<String> addresses)
+      throws SQLException, IOException {
     DatabaseText.load(connection, Files.readString(left.release().data().resolve(Archive.SCHEMA)));
-    DatabaseText.load(connection, Files.readString(left.folder().resolve(Archive.ROWS)));
+    DatabaseText.load(
+        connection, addresses.apply(Files.readString(left.folder().resolve(Archive.ROWS))));
     try (Statement statement = connection.createStatement()) {
-      // As if the server had run until a moment ago; otherwise everybody would be signed out by
-      // now.
-      statement.execute("UPDATE refresh_tokens SET expires_at = now() + interval '30 days'");
+      for (String table : DatabaseText.tables(connection).keySet()) {
+        if (DEADLINES.containsKey(table)) {
+          statement.execute("UPDATE " + table + " SET " + DEADLINES.get(table));
+        }
+      }
     }
   }
 
@@ -127,12 +160,12 @@ class ReleasedDataIT {
    */
   @Test
   void shouldKeepEveryRowOfTheLatestReleaseWhenAClusterMigrates() throws Exception {
-    Release latest = recorded().getLast();
+    Release latest = Release.all().getLast();
     try (PostgresServer postgres = PostgresServer.temporary(folder)) {
       postgres.start();
       try (Connection connection =
           DriverManager.getConnection(postgres.jdbcUrl(), postgres.user(), "")) {
-        load(connection, new Left(latest, latest.data().resolve(TEAM)));
+        load(connection, new Left(latest, latest.data().resolve(TEAM)), UnaryOperator.identity());
         Map<String, String> tables = DatabaseText.tables(connection);
         Map<String, List<String>> then = rows(connection, tables);
 

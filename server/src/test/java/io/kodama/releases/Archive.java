@@ -10,6 +10,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +20,7 @@ import java.util.stream.Stream;
  *
  * @param apiKey of an application's backend
  * @param revokedApiKey good no longer
+ * @param kept credentials and ids by name, for {@link CredentialVisit}; release 1 has none
  * @param answers what was answered to whom
  */
 public record Archive(
@@ -25,13 +28,22 @@ public record Archive(
     List<Person> people,
     String apiKey,
     String revokedApiKey,
+    Map<String, String> kept,
     List<Answered> answers) {
+
+  public Archive {
+    kept = Objects.requireNonNullElse(kept, Map.of());
+  }
 
   /** Of all archives of a release, beside their folders. */
   public static final String SCHEMA = "schema.sql";
 
   public static final String ROWS = "rows.sql";
   public static final String KEYS = "keys.json";
+
+  /** The stored files, as {@link FolderText}; release 1 has none. */
+  public static final String FILES = "files.txt";
+
   private static final String SEEN = "seen.json";
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -51,16 +63,18 @@ public record Archive(
     }
   }
 
-  public static Archive read(Path folder) throws IOException {
-    return JSON.readValue(Files.readString(folder.resolve(SEEN)), Archive.class);
+  public static Archive read(Path folder, Counterparts counterparts) throws IOException {
+    String json = counterparts.fromPlaceholders(Files.readString(folder.resolve(SEEN)));
+    return JSON.readValue(json, Archive.class);
   }
 
   /** One line for each item of a list. */
-  void write(Path folder) throws IOException {
+  void write(Path folder, Counterparts counterparts) throws IOException {
     DefaultPrettyPrinter lines =
         new DefaultPrettyPrinter()
             .withObjectIndenter(new DefaultPrettyPrinter.FixedSpaceIndenter())
             .withArrayIndenter(new DefaultIndenter("  ", "\n"));
-    Files.writeString(folder.resolve(SEEN), JSON.writer(lines).writeValueAsString(this) + "\n");
+    String json = JSON.writer(lines).writeValueAsString(this);
+    Files.writeString(folder.resolve(SEEN), counterparts.toPlaceholders(json) + "\n");
   }
 }

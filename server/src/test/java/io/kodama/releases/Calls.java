@@ -4,13 +4,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +25,15 @@ import org.jspecify.annotations.Nullable;
 public record Calls(HttpClient http, URI server) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String BASE = "/api/v1";
 
   /**
    * What came back.
    *
-   * @param body a missing node when there was none
+   * @param body a missing node when there was none; the type and SHA-256 of a body that is not JSON
    */
-  public record Answer(int status, JsonNode body) {
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  public record Answer(int status, JsonNode body, HttpHeaders headers, byte[] bytes) {
 
     /** The body of what was granted. */
     public JsonNode granted() {
@@ -48,29 +54,60 @@ public record Calls(HttpClient http, URI server) {
    */
   public Answer call(
       String method, String path, @Nullable String token, @Nullable Map<String, ?> body) {
+    return send(method, path, token, body == null ? null : json(body), Map.of());
+  }
+
+  static byte[] json(Map<String, ?> body) {
+    return JSON.valueToTree(body).toString().getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Returns the part of a URL after {@code /api/v1}. */
+  static String path(String url) {
+    return url.substring(url.indexOf(BASE) + BASE.length());
+  }
+
+  /** Sends any body. It is declared as JSON unless the headers name another type. */
+  Answer send(
+      String method,
+      String path,
+      @Nullable String token,
+      byte @Nullable [] body,
+      Map<String, String> headers) {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(server.resolve("/api/v1" + path))
+        HttpRequest.newBuilder(server.resolve(BASE + path))
             .method(
-                method,
-                body == null
-                    ? BodyPublishers.noBody()
-                    : BodyPublishers.ofString(JSON.valueToTree(body).toString()))
+                method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body))
             .header("Content-Type", "application/json");
+    headers.forEach(request::setHeader);
     if (token != null) {
       request.header("Authorization", "Bearer " + token);
     }
     try {
-      HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
-      return new Answer(
-          response.statusCode(),
-          response.statusCode() == HttpURLConnection.HTTP_NO_CONTENT
-              ? JSON.missingNode()
-              : JSON.readTree(response.body()));
+      HttpResponse<byte[]> response = http.send(request.build(), BodyHandlers.ofByteArray());
+      return new Answer(response.statusCode(), body(response), response.headers(), response.body());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);
+    }
+  }
+
+  private static JsonNode body(HttpResponse<byte[]> response) throws IOException {
+    if (response.body().length == 0) {
+      return JSON.missingNode();
+    }
+    String type = response.headers().firstValue("Content-Type").orElse("");
+    if (type.contains("json")) {
+      return JSON.readTree(response.body());
+    }
+    try {
+      byte[] hash = MessageDigest.getInstance("SHA-256").digest(response.body());
+      return JSON.createObjectNode()
+          .put("content_type", type)
+          .put("sha256", HexFormat.of().formatHex(hash));
+    } catch (NoSuchAlgorithmException e) {
+      throw new AssertionError(e);
     }
   }
 

@@ -31,6 +31,14 @@ public final class DatabaseText {
       FROM information_schema.columns WHERE table_schema = 'public' GROUP BY table_name ORDER BY table_name
       """;
 
+  private static final String VIEWS = "SELECT viewname FROM pg_views WHERE schemaname = 'public'";
+
+  private static final String SEQUENCES =
+      """
+      SELECT format('SELECT setval(%L, %s);', sequencename, last_value)
+      FROM pg_sequences WHERE schemaname = 'public' AND last_value IS NOT NULL ORDER BY 1
+      """;
+
   /** How Flyway made its table, which no migration tells. */
   private static final String HISTORY =
       """
@@ -66,7 +74,11 @@ public final class DatabaseText {
   /** All rows. No trigger fires and no reference is checked when they are loaded. */
   static String rows(Connection connection) throws SQLException, IOException {
     StringBuilder text = new StringBuilder("SET session_replication_role = replica;\n");
-    for (Map.Entry<String, String> table : tables(connection).entrySet()) {
+    Map<String, String> tables = baseTables(connection);
+    // Migrations insert rows of their own.
+    text.append("TRUNCATE ").append(String.join(", ", tables.keySet())).append(";\n");
+    query(connection, SEQUENCES).forEach(row -> text.append(row.getFirst()).append('\n'));
+    for (Map.Entry<String, String> table : tables.entrySet()) {
       String rows = rows(connection, table.getKey(), table.getValue());
       if (!rows.isEmpty()) {
         text.append(
@@ -77,7 +89,14 @@ public final class DatabaseText {
     return text.append("\nRESET session_replication_role;\n").toString();
   }
 
-  /** The tables, each with its columns. */
+  /** Returns the tables without the views, each with its columns. */
+  private static Map<String, String> baseTables(Connection connection) throws SQLException {
+    Map<String, String> tables = tables(connection);
+    query(connection, VIEWS).forEach(row -> tables.remove(row.getFirst()));
+    return tables;
+  }
+
+  /** The tables and views, each with its columns. */
   public static Map<String, String> tables(Connection connection) throws SQLException {
     Map<String, String> tables = new LinkedHashMap<>();
     query(connection, TABLES).forEach(row -> tables.put(row.get(0), row.get(1)));

@@ -1,5 +1,11 @@
 package io.kodama.releases;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.local.KodamaProcess;
 import io.kodama.local.ServerProgram;
 import io.kodama.releases.Archive.Answered;
@@ -18,12 +24,16 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
+import org.flywaydb.core.api.MigrationVersion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,71 +46,148 @@ class RecordArchive {
   private static final Path JAR =
       Path.of(System.getProperty("kodama.server.jar", "target/kodama.jar"));
 
+  /** Tables that are empty unless a request is in progress or Cassandra is configured. */
+  private static final Set<String> MAY_BE_EMPTY =
+      Set.of("arriving_files", "file_moves", "remote_departures", "remote_erasures");
+
+  /** Fields that depend on the day on which an archive is opened. */
+  private static final List<String> VOLATILE = List.of("expires_at", "last_seen", "until");
+
+  private static final List<String> ROOM_PARTS =
+      List.of(
+          "/members",
+          "/notifications",
+          "/messages?limit=200",
+          "/changes?after_rev=0",
+          "/events",
+          "/pins",
+          "/files",
+          "/retention");
+
   private final Release release = Release.of(Integer.getInteger("kodama.release.write"));
 
   @TempDir private Path work;
 
+  private interface Play {
+    void on(Scene scene, Counterparts counterparts, Connection database) throws Exception;
+  }
+
   /** A team that uses everything. */
   @Test
   void recordTeam() throws Exception {
-    record(
-        "team",
-        List.of(),
-        scene -> {
-          scene.signUp();
-          scene.talk();
-          scene.settle();
-        },
-        Scene::deleteRoom);
+    String rows =
+        record(
+            "team",
+            List.of(),
+            (scene, counterparts, database) -> {
+              scene.signUp();
+              scene.talk();
+              new ContentScene(scene).play();
+              new IntegrationScene(scene, counterparts).play();
+              new AccountScene(scene, counterparts).play();
+              for (String right : List.of("read", "write", "manage")) {
+                scene.keep(right + " key", command("apikey", "create", right, "--rights=" + right));
+              }
+              exhaustRetries(scene, database);
+              scene.settle();
+              awaitRows(database, "push_notices");
+              awaitRows(database, "file_figures");
+            },
+            Scene::deleteRoom);
+
+    assertThat(
+            Pattern.compile("(?m)^TRUNCATE (.*);")
+                .matcher(rows)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1)
+                .split(", ", -1))
+        .as("every table needs rows: add what writes them to the scene")
+        .filteredOn(table -> !rows.contains("\nCOPY " + table + " "))
+        .isSubsetOf(MAY_BE_EMPTY);
   }
 
   /** Somebody who went on with what was there to try. */
   @Test
   void recordDemo() throws Exception {
-    record("demo", List.of("--demo"), scene -> scene.join("mika"), scene -> {});
+    record("demo", List.of("--demo"), (scene, _, _) -> scene.join("mika"), scene -> {});
   }
 
   /**
+   * Records one archive and returns its rows.
+   *
    * @param flags of {@code kodama run}
    * @param last done when all else is: what it leaves would be swept away soon
    */
-  private void record(String name, List<String> flags, Consumer<Scene> play, Consumer<Scene> last)
+  private String record(String name, List<String> flags, Play play, Consumer<Scene> last)
       throws Exception {
     Path folder = Files.createDirectories(release.data().resolve(name));
-    try (KodamaProcess server = server(flags);
+    try (Counterparts counterparts = new Counterparts();
+        KodamaProcess server = server(flags, counterparts);
         HttpClient http = HttpClient.newHttpClient()) {
       server.start();
       Calls calls = new Calls(http, URI.create("http://127.0.0.1:" + server.port()));
       Scene scene = new Scene(calls);
-      play.accept(scene);
-      String key = command("apikey", "create", "backend");
-      String revoked = command("apikey", "create", "former");
-      command("apikey", "revoke", "former");
       String postgres = Files.readString(data().resolve("postgres/data/PG_VERSION")).strip();
       RunningPostgres database = RunningPostgres.find(data()).orElseThrow();
       try (Connection connection =
           DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password())) {
+        play.on(scene, counterparts, connection);
+        String key = command("apikey", "create", "backend");
+        String revoked = command("apikey", "create", "former");
+        command("apikey", "revoke", "former");
         Files.writeString(
             release.data().resolve(Archive.SCHEMA), DatabaseText.schema(connection, migrations()));
         last.accept(scene);
         holdDeletedRooms(connection);
-        new Archive(postgres, scene.people(), key, revoked, ask(calls, scene)).write(folder);
-        Files.writeString(folder.resolve(Archive.ROWS), DatabaseText.rows(connection));
+        new Archive(postgres, scene.people(), key, revoked, scene.kept(), ask(calls, scene))
+            .write(folder, counterparts);
+        String rows = counterparts.toPlaceholders(DatabaseText.rows(connection));
+        Files.writeString(folder.resolve(Archive.ROWS), rows);
+        Files.writeString(
+            folder.resolve(Archive.FILES), FolderText.read(data(), data().resolve("files")));
+        Files.writeString(
+            folder.resolve(Archive.KEYS), Files.readString(data().resolve(Archive.KEYS)) + "\n");
+        return rows;
       }
     }
-    Files.writeString(
-        folder.resolve(Archive.KEYS), Files.readString(data().resolve(Archive.KEYS)) + "\n");
   }
 
-  /** Nobody is to be notified of anything: some of the devices are at addresses of nobody. */
-  private KodamaProcess server(List<String> flags) throws IOException {
+  private KodamaProcess server(List<String> flags, Counterparts counterparts) throws IOException {
     List<String> all = new ArrayList<>(flags);
-    all.addAll(List.of("--data=" + data(), "--push.log=true", "--push.wait=5m"));
+    all.add("--data=" + data());
+    Path config = work.resolve("kodama.yaml");
+    new ObjectMapper().writeValue(config.toFile(), counterparts.settings());
+    all.add("--config=" + config);
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = free.getLocalPort();
       return new KodamaProcess(
           "kodama", "embedded", work, ServerProgram.jar(JAR), port, "768m", all);
     }
+  }
+
+  /** Skips the day for which the server retries a failing outgoing webhook. */
+  private static void exhaustRetries(Scene scene, Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      await()
+          .atMost(Counterparts.TIMEOUT)
+          .pollInterval(Duration.ofSeconds(1))
+          .until(
+              () -> {
+                statement.execute(
+                    "UPDATE listeners SET attempts = 100, due_at = now() WHERE attempts > 0");
+                JsonNode failed = scene.get("sakura", scene.kept("failed deliveries")).granted();
+                return !failed.findValues("seq").isEmpty();
+              });
+    }
+  }
+
+  /** Waits until a background job has written to the table. */
+  private static void awaitRows(Connection connection, String table) {
+    await(table)
+        .atMost(Counterparts.TIMEOUT.multipliedBy(2))
+        .until(() -> !DatabaseText.rows(connection, table, "1").isEmpty());
   }
 
   /** The server leaves alone what another is at work on, and would soon have swept it away. */
@@ -149,12 +236,17 @@ class RecordArchive {
         paths.add(path);
         if (!read.contains(room) && calls.get(path, person.accessToken()).status() == 200) {
           read.add(room);
-          paths.addAll(
-              List.of(path + "/members", path + "/notifications", path + "/messages?limit=200"));
+          for (String part : ROOM_PARTS) {
+            paths.add(path + part);
+          }
         }
       }
+      paths.addAll(scene.views(person.username()));
       for (String path : paths) {
         Answer answer = calls.get(path, person.accessToken());
+        for (String field : VOLATILE) {
+          answer.body().findParents(field).forEach(object -> ((ObjectNode) object).remove(field));
+        }
         answers.add(new Answered(person.username(), path, answer.status(), answer.body()));
       }
     }
@@ -166,8 +258,8 @@ class RecordArchive {
     try (JarFile jar = new JarFile(JAR.toFile())) {
       List<JarEntry> files =
           jar.stream()
-              .filter(file -> file.getName().matches("db/migration/V\\d+__.*\\.sql"))
-              .sorted(Comparator.comparingInt(RecordArchive::version))
+              .filter(file -> file.getName().matches("db/migration/V[\\d_]+__.*\\.sql"))
+              .sorted(Comparator.comparing(RecordArchive::version))
               .toList();
       for (JarEntry file : files) {
         try (InputStream in = jar.getInputStream(file)) {
@@ -178,7 +270,7 @@ class RecordArchive {
     return migrations;
   }
 
-  private static int version(JarEntry migration) {
-    return Integer.parseInt(migration.getName().replaceAll(".*/V(\\d+)__.*", "$1"));
+  private static MigrationVersion version(JarEntry migration) {
+    return MigrationVersion.fromVersion(migration.getName().replaceAll(".*/V([\\d_]+?)__.*", "$1"));
   }
 }

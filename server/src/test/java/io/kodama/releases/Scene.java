@@ -8,12 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A team that uses a bit of everything, by the HTTP API alone: what an archive of a release is made
- * of. Whoever adds a kind of data adds it here, for the releases to come.
+ * of. Add each new kind of data here or to {@link ContentScene}, {@link AccountScene} or {@link
+ * IntegrationScene}, so that the next release records it.
  */
 final class Scene {
 
@@ -36,6 +38,8 @@ final class Scene {
   private final Map<String, Person> people = new LinkedHashMap<>();
   private final Map<String, String> ids = new LinkedHashMap<>();
   private final List<String> rooms = new ArrayList<>();
+  private final Map<String, String> kept = new TreeMap<>();
+  private final Map<String, List<String>> views = new LinkedHashMap<>();
 
   Scene(Calls calls) {
     this.calls = calls;
@@ -47,6 +51,44 @@ final class Scene {
 
   List<String> rooms() {
     return List.copyOf(rooms);
+  }
+
+  void addRoom(String room) {
+    rooms.add(room);
+  }
+
+  Calls calls() {
+    return calls;
+  }
+
+  String id(String username) {
+    return Objects.requireNonNull(ids.get(username));
+  }
+
+  String token(String username) {
+    return person(username).accessToken();
+  }
+
+  /** Stores a credential or id in the archive. */
+  void keep(String name, String value) {
+    kept.put(name, value);
+  }
+
+  String kept(String name) {
+    return Objects.requireNonNull(kept.get(name));
+  }
+
+  Map<String, String> kept() {
+    return kept;
+  }
+
+  /** Adds paths whose responses to this user are recorded when the scene has ended. */
+  void view(String username, String... paths) {
+    views(username).addAll(List.of(paths));
+  }
+
+  List<String> views(String username) {
+    return views.computeIfAbsent(username, _ -> new ArrayList<>());
   }
 
   /** The administrator is the first. */
@@ -110,7 +152,7 @@ final class Scene {
     ids.put(username, session.granted().at("/user/user_id").textValue());
   }
 
-  private Person person(String username) {
+  Person person(String username) {
     return Objects.requireNonNull(people.get(username));
   }
 
@@ -146,7 +188,7 @@ final class Scene {
     call("sakura", "DELETE", "/rooms/" + hanami + "/members/" + ids.get("ken"), null);
   }
 
-  private String room(String owner, String type, @Nullable String name, String... others) {
+  String room(String owner, String type, @Nullable String name, String... others) {
     Map<String, Object> body = new LinkedHashMap<>();
     body.put("room_type", type);
     body.put("name", name);
@@ -163,6 +205,19 @@ final class Scene {
         "POST",
         "/rooms/" + room + "/messages",
         Map.of("client_id", clientId, "content", content, "message_type", type));
+  }
+
+  /** Sends a message and returns its path. */
+  String post(String username, String room, Map<String, ?> fields) {
+    Map<String, Object> body = new LinkedHashMap<>(fields);
+    body.put("client_id", UUID.randomUUID());
+    String path = "/rooms/" + room;
+    call(username, "POST", path + "/messages", body);
+    return path + "/messages/" + get(username, path).granted().get("last_seq");
+  }
+
+  static long seq(String messagePath) {
+    return Long.parseLong(messagePath.substring(messagePath.lastIndexOf('/') + 1));
   }
 
   /** Where devices stand, and what wants to be told where. */
@@ -208,6 +263,7 @@ final class Scene {
                     "auth",
                     "BTBZMqHH6r4Tts7J_aSIgg"))));
     call("sakura", "PUT", "/devices/phone-0/push", Map.of("kind", "log"));
+    post("Ren.Ito", rooms.getFirst(), Map.of("content", "a notification is pending"));
   }
 
   /** Somebody comes to a server that has people and channels already, and says something there. */
@@ -223,10 +279,24 @@ final class Scene {
 
   /** Last of all: what is left of it is swept away within seconds. */
   void deleteRoom() {
-    call("ken", "DELETE", "/rooms/" + rooms.removeLast(), null);
+    call("ken", "DELETE", "/rooms/" + rooms.remove(5), null);
   }
 
-  private Answer call(String username, String method, String path, @Nullable Map<String, ?> body) {
+  Answer get(String username, String path) {
+    return call(username, "GET", path, null);
+  }
+
+  /** Calls a path below {@code /admin} as the administrator. */
+  Answer admin(String method, String path, @Nullable Map<String, ?> body) {
+    return call("sakura", method, "/admin" + path, body);
+  }
+
+  Answer upload(String username, String method, String path, byte[] bytes) {
+    Map<String, String> type = Map.of("Content-Type", "application/octet-stream");
+    return calls.send(method, path, token(username), bytes, type);
+  }
+
+  Answer call(String username, String method, String path, @Nullable Map<String, ?> body) {
     Answer answer = calls.call(method, path, person(username).accessToken(), body);
     answer.granted();
     return answer;

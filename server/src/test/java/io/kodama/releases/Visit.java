@@ -142,6 +142,13 @@ public final class Visit {
         .isEqualTo(UNAUTHENTICATED);
   }
 
+  /** Uses every other credential of the archive. Does nothing for an archive without any. */
+  public void useCredentials(Counterparts counterparts) throws Exception {
+    if (!archive.kept().isEmpty()) {
+      new CredentialVisit(calls, archive, counterparts, this::token).run();
+    }
+  }
+
   private String token(String username) {
     return Objects.requireNonNull(accessTokens.get(username));
   }

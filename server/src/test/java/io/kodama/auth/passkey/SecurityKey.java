@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.MessageDigest;
@@ -15,6 +16,8 @@ import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.interfaces.ECPublicKey;
 import java.security.spec.ECGenParameterSpec;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -28,15 +31,47 @@ public final class SecurityKey {
   private static final int WITH_KEY = 0x40;
 
   private final KeyPair pair;
-  private final byte[] id = new byte[16];
+  private final byte[] id;
   private int count;
 
   public SecurityKey() {
+    id = new byte[16];
     new SecureRandom().nextBytes(id);
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
       generator.initialize(new ECGenParameterSpec("secp256r1"));
       pair = generator.generateKeyPair();
+    } catch (GeneralSecurityException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private SecurityKey(byte[] id, KeyPair pair, int count) {
+    this.id = id;
+    this.pair = pair;
+    this.count = count;
+  }
+
+  /** Returns its state as text for {@link #restore}. */
+  public String save() {
+    return String.join(
+        " ",
+        base64(id),
+        base64(pair.getPublic().getEncoded()),
+        base64(pair.getPrivate().getEncoded()),
+        Integer.toString(count));
+  }
+
+  public static SecurityKey restore(String saved) {
+    String[] parts = saved.split(" ", -1);
+    Base64.Decoder decoder = Base64.getUrlDecoder();
+    try {
+      KeyFactory keys = KeyFactory.getInstance("EC");
+      KeyPair pair =
+          new KeyPair(
+              keys.generatePublic(new X509EncodedKeySpec(decoder.decode(parts[1]))),
+              keys.generatePrivate(new PKCS8EncodedKeySpec(decoder.decode(parts[2]))));
+      return new SecurityKey(decoder.decode(parts[0]), pair, Integer.parseInt(parts[3]));
     } catch (GeneralSecurityException e) {
       throw new AssertionError(e);
     }

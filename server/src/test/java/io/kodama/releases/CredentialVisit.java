@@ -1,0 +1,224 @@
+package io.kodama.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.auth.AuthenticatorApp;
+import io.kodama.auth.passkey.SecurityKey;
+import io.kodama.releases.Calls.Answer;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.zip.ZipInputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Uses the long-lived credentials that a release issued, and continues its unfinished work. Valid
+ * credentials must still work, and revoked ones must stay revoked.
+ *
+ * @param tokens returns the access token of a username
+ */
+record CredentialVisit(
+    Calls calls, Archive archive, Counterparts counterparts, UnaryOperator<String> tokens) {
+
+  void run() throws Exception {
+    signInWithTwoFactors();
+    signInWithPasskey();
+    signInWithIdentities();
+    useInvitations();
+    useResetCode();
+    useApiKeys();
+    useExternalIds();
+    useWebhooks();
+    useBot();
+    useMcpTokens();
+    finishUpload();
+    repeatImport();
+    readHold();
+    search();
+  }
+
+  private String kept(String name) {
+    return Objects.requireNonNull(archive.kept().get(name), name);
+  }
+
+  private Answer open(String path, @Nullable Map<String, ?> body) {
+    return calls.call("POST", path, null, body);
+  }
+
+  private Answer get(String username, String path) {
+    return calls.get(path, tokens.apply(username));
+  }
+
+  private static void assertSignedIn(Answer session, String username) {
+    assertThat(session.granted().at("/user/username").textValue()).isEqualTo(username);
+  }
+
+  private void signInWithTwoFactors() {
+    String totp = new AuthenticatorApp(kept("totp secret")).code(0);
+    for (String code : List.of(totp, kept("recovery code"))) {
+      Answer first =
+          open("/auth/login", Map.of("username", "careful", "password", AccountScene.PASSWORD));
+      assertThat(first.body().has("access_token")).as("the password alone").isFalse();
+      Map<String, ?> second = Map.of("ticket", first.body().get("ticket").asText(), "code", code);
+      assertSignedIn(open("/auth/second-step/sign-in", second), "careful");
+    }
+  }
+
+  private void signInWithPasskey() {
+    Answer asked = open("/auth/passkeys/options", null);
+    String credential =
+        SecurityKey.restore(kept("passkey")).use(asked.text("options"), Counterparts.PUBLIC_URL);
+    Map<String, ?> body = Map.of("ticket", asked.text("ticket"), "credential", credential);
+    assertSignedIn(open("/auth/passkeys/sign-in", body), "sakura");
+  }
+
+  private void signInWithIdentities() {
+    Map.of(AccountScene.SUBJECT, "hana", AccountScene.EXPECTED_SUBJECT, "ken")
+        .forEach(
+            (subject, username) -> {
+              String identity = counterparts.identity(calls, subject);
+              assertSignedIn(open("/auth/identity", Map.of("identity", identity)), username);
+            });
+  }
+
+  private Answer register(String username, String invitation) {
+    return open(
+        "/auth/register",
+        Map.of("username", username, "password", AccountScene.PASSWORD, "invite", invitation));
+  }
+
+  private void useInvitations() throws Exception {
+    String token = register("by-link", kept("invitation")).text("access_token");
+    calls.get("/rooms/" + kept("room"), token).granted();
+    assertSignedIn(register("by-member", kept("member's invitation")), "by-member");
+    assertSignedIn(register("by-email", kept("emailed invitation")), "by-email");
+    assertSignedIn(register("by-queue", counterparts.awaitInvitation()), "by-queue");
+    assertThat(register("too-late", kept("revoked invitation")).body().path("code").asText())
+        .isEqualTo("invite_invalid");
+  }
+
+  private void useResetCode() {
+    Map<String, ?> reset = Map.of("code", kept("reset code"), "password", "remembered at last");
+    assertSignedIn(open("/auth/reset", reset), "forgetful");
+    Map<String, ?> refresh = Map.of("refresh_token", kept("deactivated user's refresh token"));
+    assertThat(open("/auth/refresh", refresh).status()).isIn(401, 403);
+  }
+
+  /** Each key has one right, and must be able to do only what that right allows. */
+  private void useApiKeys() {
+    String room = "/rooms/" + kept("external room") + "/messages";
+    Map<String, String> asUser = Map.of("Kodama-User", kept("external user"));
+    for (String right : List.of("read", "write", "manage")) {
+      String key = kept(right + " key");
+      Map<String, ?> user = Map.of("users", List.of(Map.of("username", "made-by-" + right)));
+      byte[] message = Calls.json(Map.of("client_id", UUID.randomUUID(), "content", right));
+      Map<String, Answer> answers =
+          Map.of(
+              "read", calls.send("GET", room, key, null, asUser),
+              "write", calls.send("POST", room, key, message, asUser),
+              "manage", calls.call("POST", "/admin/users", key, user));
+      answers.forEach(
+          (needed, answer) ->
+              assertThat(answer.status() / 100 == 2 ? 200 : answer.status())
+                  .as("a key with %s where %s is needed: %s", right, needed, answer.body())
+                  .isEqualTo(needed.equals(right) ? 200 : 403));
+    }
+  }
+
+  private void useExternalIds() {
+    String key = archive.apiKey();
+    Answer users = calls.call("POST", "/admin/users", key, IntegrationScene.EXTERNAL_USER);
+    assertThat(users.granted().at("/users/0/user_id").asText()).isEqualTo(kept("external user"));
+    Map<String, ?> room = IntegrationScene.externalRoom(kept("external user"));
+    assertThat(
+            calls.call("POST", "/admin/rooms", key, room).granted().at("/rooms/0/room_id").asText())
+        .isEqualTo(kept("external room"));
+  }
+
+  private void useWebhooks() {
+    String messages = "/rooms/" + kept("integration room") + "/messages";
+    Map<String, ?> alert = Map.of("text", "Disk again", "username", "Grafana");
+    open(kept("incoming webhook"), alert).granted();
+    List<String> senders =
+        get("hana", messages)
+            .granted()
+            .get("messages")
+            .valueStream()
+            .filter(message -> message.get("content").asText().startsWith("Disk"))
+            .map(message -> message.get("user_id").asText())
+            .toList();
+    assertThat(senders).hasSize(2).containsOnly(senders.getFirst());
+    assertThat(open(kept("deleted incoming webhook"), alert).status()).isEqualTo(404);
+
+    Map<String, ?> message = Map.of("client_id", UUID.randomUUID(), "content", "delivered later");
+    calls.call("POST", messages, tokens.apply("hana"), message).granted();
+    counterparts.awaitSigned("/events", kept("outgoing webhook secret"), "delivered later");
+  }
+
+  private void useBot() {
+    String room = "/rooms/" + kept("integration room");
+    Map<String, ?> message = Map.of("client_id", UUID.randomUUID(), "content", "Deployed");
+    calls.call("POST", room + "/messages", kept("bot token"), message).granted();
+    assertThat(calls.get(room, kept("replaced bot token")).status()).isEqualTo(401);
+
+    Map<String, ?> command = Map.of("name", "deploy", "text", "version-9");
+    calls.call("POST", room + "/commands", tokens.apply("hana"), command).granted();
+    counterparts.awaitSigned("/bot", kept("bot secret"), "version-9");
+    calls.call("POST", kept("button"), tokens.apply("hana"), null).granted();
+    counterparts.awaitSigned("/bot", kept("bot secret"), "approve");
+  }
+
+  private void useMcpTokens() {
+    byte[] request = Calls.json(Map.of("jsonrpc", "2.0", "id", 1, "method", "tools/list"));
+    Map<String, String> accept = Map.of("Accept", "application/json, text/event-stream");
+    JsonNode tools = calls.send("POST", "/mcp", kept("MCP token"), request, accept).granted();
+    assertThat(tools.at("/result/tools")).isNotEmpty();
+    assertThat(calls.send("POST", "/mcp", kept("revoked MCP token"), request, accept).status())
+        .isEqualTo(401);
+  }
+
+  private void finishUpload() {
+    byte[] rest = "world".getBytes(StandardCharsets.UTF_8);
+    Map<String, String> tus =
+        Map.of(
+            "Tus-Resumable", "1.0.0",
+            "Upload-Offset", "6",
+            "Content-Type", "application/offset+octet-stream");
+    calls.send("PATCH", kept("upload"), tokens.apply("hana"), rest, tus).granted();
+    String file = get("hana", kept("upload")).text("file_id");
+    assertThat(get("hana", "/files/" + file).bytes()).asString().isEqualTo("hello world");
+  }
+
+  private void repeatImport() throws IOException {
+    String messages = "/rooms/" + kept("imported room") + "/messages";
+    JsonNode before = get("ken", messages).granted().get("messages");
+    IntegrationScene.runImport(calls, tokens.apply("sakura"));
+    assertThat(get("ken", messages).granted().get("messages")).isEqualTo(before);
+    assertThat(get("ken", "/channels?query=Imported").granted().get("channels")).hasSize(1);
+  }
+
+  private void readHold() throws IOException {
+    Answer zip = get("sakura", "/admin/holds/" + kept("hold") + "/archive");
+    StringBuilder contents = new StringBuilder();
+    try (ZipInputStream entries = new ZipInputStream(new ByteArrayInputStream(zip.bytes()))) {
+      while (entries.getNextEntry() != null) {
+        contents.append(new String(entries.readAllBytes(), StandardCharsets.UTF_8));
+      }
+    }
+    assertThat(contents).contains("original wording", "later wording", "signed");
+  }
+
+  /** The archive has no search index; the server builds one from the database. */
+  private void search() {
+    await()
+        .atMost(Counterparts.TIMEOUT)
+        .until(() -> get("ken", "/search?q=blueprint").body().path("messages").size() == 1);
+  }
+}
