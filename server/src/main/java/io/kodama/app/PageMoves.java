@@ -1,7 +1,6 @@
 package io.kodama.app;
 
 import io.kodama.api.Moves;
-import io.kodama.auth.TeamRules;
 import io.kodama.config.Config;
 import io.kodama.exports.Exporter;
 import io.kodama.exports.Exporter.Progress;
@@ -126,30 +125,18 @@ final class PageMoves implements Moves {
 
   @Override
   public void write(OutputStream out, Kind kind, List<RoomId> rooms) throws IOException {
-    write(out, kind, rooms, _ -> {});
+    write(out, kind, Exporter.Scope.MEMBER, rooms, _ -> {});
   }
 
-  private void write(OutputStream out, Kind kind, List<RoomId> rooms, Consumer<Progress> progress)
+  private void write(
+      OutputStream out,
+      Kind kind,
+      Exporter.Scope scope,
+      List<RoomId> rooms,
+      Consumer<Progress> progress)
       throws IOException {
-    String team = new TeamRules(stores.settings(), config.team(), CLOCK).now().name();
-    new Exporter(
-            new Exporter.Ports(
-                stores.exports(),
-                stores.rooms(),
-                stores.messages(),
-                stores.changes(),
-                stores.emoji(),
-                vault),
-            progress)
-        .write(
-            out,
-            switch (kind) {
-              case KODAMA -> Exporter.Kind.KODAMA;
-              case MATTERMOST -> Exporter.Kind.MATTERMOST;
-              case HTML -> Exporter.Kind.HTML;
-            },
-            team,
-            rooms);
+    Exports.write(
+        stores, config, vault, out, Exporter.Kind.valueOf(kind.name()), scope, rooms, progress);
   }
 
   @Override
@@ -201,7 +188,7 @@ final class PageMoves implements Moves {
     telling.note(new Progress(0, rooms.size(), 0), State.RUNNING);
     State end = State.FAILED;
     try {
-      write(out, export.kind(), rooms, telling::hear);
+      write(out, export.kind(), Exporter.Scope.SERVER, rooms, telling::hear);
       end = State.DONE;
     } finally {
       telling.note(telling.last, end);
