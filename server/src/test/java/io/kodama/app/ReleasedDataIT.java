@@ -2,7 +2,10 @@ package io.kodama.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.command.Main;
+import io.kodama.config.Config;
+import io.kodama.config.ConfigSources;
 import io.kodama.local.PostgresServer;
 import io.kodama.releases.Archive;
 import io.kodama.releases.Calls;
@@ -90,7 +93,7 @@ class ReleasedDataIT {
         HttpClient http = HttpClient.newHttpClient()) {
       Archive archive = Archive.read(left.folder(), counterparts);
       layOut(left, archive, counterparts);
-      try (Server server = Server.start(TestServers.config(folder, counterparts.settings()))) {
+      try (Server server = Server.start(config(counterparts, kept.resolve("kodama.yaml")))) {
         if (needsMigration(left)) {
           assertThat(folder.resolve("before-upgrade")).as("the way back").isNotEmptyDirectory();
         }
@@ -106,6 +109,15 @@ class ReleasedDataIT {
         }
       }
     }
+  }
+
+  /** Identity providers can be declared in a file, but not as flags. */
+  private Config config(Counterparts counterparts, Path file) throws IOException {
+    new ObjectMapper().writeValue(file.toFile(), counterparts.settings());
+    return new ConfigSources()
+        .file(file)
+        .flags(Map.of("data.dir", folder.toString(), "http.host", "127.0.0.1", "http.port", "0"))
+        .load();
   }
 
   private static boolean needsMigration(Left left) throws IOException {
