@@ -36,6 +36,14 @@ record Answer(int status, @Nullable Object body, Map<String, String> headers) {
   interface Writing {
 
     /**
+     * Runs once it is certain that the body will be written, before the headers are sent. Does not
+     * run for a HEAD request.
+     *
+     * @throws Problem to send an error response instead
+     */
+    default void prepare() {}
+
+    /**
      * @throws IOException when the client takes no more
      */
     void to(OutputStream out) throws IOException;

@@ -28,7 +28,7 @@ export async function helpDesk(
   await account.api.acceptInvite(invite.code);
   const visitor = await TokenSession.open({
     baseUrl,
-    token: async () => (await account.accessToken()).token,
+    token: () => account.api.login({ username: `visitor-${suffix}`, password }),
   });
 
   const desk = new KodamaClient({ webSocket, session: agent });
