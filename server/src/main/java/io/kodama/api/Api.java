@@ -196,6 +196,7 @@ public final class Api {
   public Router router(Vertx vertx) {
     Router router = Router.router(vertx);
     router.route().handler(crossOrigin::handle);
+    router.route(BASE + "/mcp").handler(crossOrigin::requireAllowed);
     router.route(BASE + UploadRoutes.BEGUN).handler(UploadRoutes::introduce);
     router.route(BASE + UploadRoutes.ONE).handler(UploadRoutes::introduce);
     for (Endpoint endpoint : endpoints) {

@@ -17,7 +17,8 @@ final class CrossOrigin {
 
   private static final String HEADERS =
       "Authorization, Content-Type, Tus-Resumable, Upload-Length, Upload-Metadata, Upload-Offset,"
-          + " X-HTTP-Method-Override";
+          + " X-HTTP-Method-Override, MCP-Protocol-Version, Mcp-Method, Mcp-Name, Mcp-Session-Id,"
+          + " Last-Event-ID";
   private static final String EXPOSED =
       "Retry-After, WWW-Authenticate, Allow, Location, Upload-Expires, Upload-Length,"
           + " Upload-Metadata, Upload-Offset, Tus-Extension, Tus-Resumable, Tus-Version,"
@@ -30,6 +31,18 @@ final class CrossOrigin {
 
   CrossOrigin(Origins origins) {
     this.origins = origins;
+  }
+
+  /** Refuses a request from an origin that is not allowed, as the MCP transport requires. */
+  void requireAllowed(RoutingContext routing) {
+    HttpServerRequest request = routing.request();
+    if (origins.allow(request.getHeader("Origin"), request.getHeader("Host"))) {
+      routing.next();
+    } else {
+      Problem refusal =
+          Problem.notAllowed("this Origin is not allowed: add it to http.allowed-origins");
+      EncodedAnswer.write(request, refusal.answer());
+    }
   }
 
   /** Adds what the answer must say, whatever it will be, and answers a browser's asking first. */

@@ -75,9 +75,9 @@ final class UploadRoutes {
   /** Says what every answer says, whatever it will be, and what this server can. Event loop. */
   static void introduce(RoutingContext routing) {
     HttpServerResponse response = routing.response();
-    response.putHeader("Tus-Resumable", VERSION);
+    response.putHeader("Tus-Resumable", VERSION).putHeader("Tus-Version", VERSION);
     if (HttpMethod.OPTIONS.equals(routing.request().method())) {
-      response.putHeader("Tus-Version", VERSION).putHeader("Tus-Extension", EXTENSIONS);
+      response.putHeader("Tus-Extension", EXTENSIONS);
     }
     routing.next();
   }

@@ -8,6 +8,7 @@ import io.modelcontextprotocol.json.schema.JsonSchemaValidator;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,7 @@ public final class Door {
 
   static final String VERSION = "MCP-Protocol-Version";
 
-  private static final String DISCOVERY = "\"server/discover\"";
+  private static final String DISCOVERY = "server/discover";
 
   /** Arguments are checked by what the tools call. */
   static final JsonSchemaValidator ANYTHING =
@@ -55,16 +56,19 @@ public final class Door {
    * @param caller whom the tools are told
    */
   public Reply answer(Object caller, String body, UnaryOperator<@Nullable String> headers) {
+    Envelope envelope = Envelope.parse(body);
+    Optional<Reply> refusal = envelope.refusal();
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
     McpTransportContext context = McpTransportContext.create(Map.of(CALLER, caller));
     String version = headers.apply(VERSION);
-    boolean isAlone = version == null ? body.contains(DISCOVERY) : version.compareTo(ALONE) >= 0;
+    boolean isAlone =
+        version == null ? envelope.method().equals(DISCOVERY) : version.compareTo(ALONE) >= 0;
     try {
       return isAlone ? standalone.answer(context, body, headers) : introduced.answer(context, body);
     } catch (IOException | IllegalArgumentException e) {
-      return new Reply(
-          400,
-          """
-          {"jsonrpc":"2.0","id":null,"error":{"code":-32700,"message":"this is no message of the protocol"}}""");
+      return envelope.error(Envelope.INVALID_REQUEST, "The body is not a valid MCP message.");
     }
   }
 }

@@ -125,7 +125,7 @@ class AssistantsIT {
   void shouldRefuseWhatIsNoMessageOfTheProtocol() throws Exception {
     String token = letIn(ann).text("token");
 
-    for (Object body : List.of(Map.of(), List.of(), Map.of("jsonrpc", "2.0"))) {
+    for (Object body : List.of("null", Map.of(), List.of(), Map.of("jsonrpc", "2.0"))) {
       Reply reply = api.client.call(token, "POST", "/mcp", body);
       assertThat(reply.status()).as(JSON.writeValueAsString(body)).isEqualTo(400);
     }

@@ -61,6 +61,24 @@ class CrossOriginIT {
   }
 
   @Test
+  void shouldLetAllowedPagesSendTheMcpHeaders() {
+    Reply preflight = from(SHOP, "OPTIONS /api/v1/mcp", "Access-Control-Request-Method: POST");
+
+    assertThat(header(preflight, "Access-Control-Allow-Headers"))
+        .contains("MCP-Protocol-Version", "Mcp-Method", "Mcp-Name");
+    assertThat(from(SHOP, "POST /api/v1/mcp", "Content-Length: 0").status()).isEqualTo(401);
+  }
+
+  @Test
+  void shouldRefuseMcpRequestsFromOtherOrigins() {
+    for (String origin : List.of("https://evil.example", "null")) {
+      for (String request : List.of("POST /api/v1/mcp", "POST /api/v1/mcp/", "GET /api/v1/mcp")) {
+        assertThat(from(origin, request, "Content-Length: 0").status()).as(request).isEqualTo(403);
+      }
+    }
+  }
+
+  @Test
   void shouldGiveNoLeaveToOtherPages() {
     Reply asked =
         from("https://evil.example", "OPTIONS /api/v1/rooms", "Access-Control-Request-Method: GET");

@@ -174,6 +174,7 @@ class UploadsIT {
     Reply reply = tus(ann, "POST", target, null, "Upload-Length", "3", header, value);
 
     assertThat(reply.status()).as(reply.body()).isEqualTo(status);
+    assertThat(reply.headers().firstValue("Tus-Version")).contains("1.0.0");
   }
 
   @Test
