@@ -200,7 +200,7 @@ final class ProgramRoutes {
             user.displayName(),
             command.name(),
             text);
-    Said said = ask(bot.program(), "command", data);
+    Said said = ask(bot.program(), user, "command", data);
     return switch (said.to()) {
       case "room" -> {
         say(bot, room.roomId(), said);
@@ -272,7 +272,7 @@ final class ProgramRoutes {
             user.userId(),
             user.username(),
             user.displayName());
-    Said said = ask(program, "button", data);
+    Said said = ask(program, user, "button", data);
     if (said.message() != null) {
       bot.ifPresent(ProgramRoutes::require);
       change(author, message.seq(), said.message());
@@ -304,15 +304,17 @@ final class ProgramRoutes {
     return users.find(call.userId()).orElseThrow(UserRoutes::gone);
   }
 
-  private Said ask(@Nullable Program program, String type, Object data) {
+  private Said ask(@Nullable Program program, User caller, String type, Object data) {
     if (program == null) {
       throw failed("it has no address where it is asked");
     }
     byte[] question = Json.write(new Question(type, clock.instant(), data));
-    return switch (programs.ask(program, question)) {
+    return switch (programs.ask(program, caller.userId().value(), question)) {
       case Reply.Answered(String body) -> said(body);
       case Reply.Failed(String why) -> throw failed(why);
-      case Reply.Busy() -> throw Problem.busy("too many programs are being asked", RETRY);
+      case Reply.Busy() ->
+          throw Problem.busy(
+              "too many commands and buttons are waiting for a response; try again", RETRY);
     };
   }
 

@@ -1,101 +1,109 @@
 package io.kodama.programs;
 
+import io.kodama.push.http.FairShare;
 import io.kodama.push.http.HttpService;
 import io.kodama.push.http.Reach;
 import io.kodama.push.http.StandardWebhook;
+import io.kodama.push.http.WebhookClient;
+import io.kodama.push.http.WebhookClient.Result;
 import io.kodama.store.Program;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.UUID;
-import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 
 /**
- * Calls other programs with something signed, and brings what they answer. Each has five seconds;
- * so many are asked at once, and past that nobody waits in line. Thread-safe; blocks.
+ * Calls bots and webhooks for commands and buttons, while the user waits. A call has five seconds.
+ * Concurrent calls are limited in total, per program and per user; a call past a limit is refused
+ * at once. Thread-safe; blocks.
  */
 public final class Programs implements AutoCloseable {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
-  private static final int AT_ONCE = 64;
+  /** The most concurrent calls of one user. */
+  public static final int PER_USER = 8;
 
-  private final HttpService http;
-  private final Reach reach;
-  private final InstantSource clock;
-  private final Semaphore places = new Semaphore(AT_ONCE);
+  /** The most concurrent calls to one program. */
+  public static final int PER_PROGRAM = 24;
+
+  private static final int TOTAL = 64;
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private final WebhookClient client;
+  private final FairShare<Long> users = new FairShare<>(TOTAL, PER_USER);
+  private final FairShare<Program> programs = new FairShare<>(TOTAL, PER_PROGRAM);
 
   /**
-   * @param reach where programs may be
+   * @param reach the addresses that may be called
    */
   public Programs(Reach reach, InstantSource clock) {
-    this.http = new HttpService(PATIENCE);
-    this.reach = reach;
-    this.clock = clock;
+    this(new WebhookClient(new HttpService(TIMEOUT), reach, clock));
   }
 
-  /** What came of a question. */
+  Programs(WebhookClient client) {
+    this.client = client;
+  }
+
+  /** The outcome of a call. */
   public sealed interface Reply {
 
     /**
-     * @param body empty where the program has nothing to say
+     * @param body may be empty
      */
     record Answered(String body) implements Reply {}
 
     /**
-     * @param why for who looks after the program
+     * @param why for the program's maintainer
      */
     record Failed(String why) implements Reply {}
 
-    /** Too many are being asked. */
+    /** Too many calls are in progress. */
     record Busy() implements Reply {}
   }
 
-  /** A new secret to sign calls with, as libraries for such calls take it. */
+  /** Returns a new signing secret in the format of Standard Webhooks. */
   public static String newSecret() {
     return StandardWebhook.newSecret();
   }
 
   /**
-   * Asks a program once, or again when its connection ended before the answer began: the call then
-   * has the same {@code webhook-id}.
+   * Calls a program once, or twice when the connection ended before the response began. The second
+   * call has the same {@code webhook-id}.
    *
+   * @param userId of the user who waits for the reply
    * @param question JSON
    */
-  public Reply ask(Program program, byte[] question) {
-    if (!places.tryAcquire()) {
+  public Reply ask(Program program, long userId, byte[] question) {
+    return within(users, userId, () -> within(programs, program, () -> call(program, question)));
+  }
+
+  private static <K> Reply within(FairShare<K> share, K key, Supplier<Reply> call) {
+    if (!share.tryAcquire(key)) {
       return new Reply.Busy();
     }
     try {
-      URI url = URI.create(program.url());
-      if (!reach.allows(url)) {
-        return new Reply.Failed(
-            "this server may not call %s: see push.private-networks".formatted(url.getHost()));
-      }
-      HttpResponse<String> answer =
-          http.call(
-              StandardWebhook.request(
-                  url,
-                  StandardWebhook.key(program.secret()),
-                  UUID.randomUUID().toString(),
-                  clock.instant(),
-                  question));
-      return answer.statusCode() / 100 == 2
-          ? new Reply.Answered(answer.body().strip())
-          : new Reply.Failed("it answered " + HttpService.why(answer).strip());
-    } catch (IOException e) {
-      return new Reply.Failed(e.toString());
+      return call.get();
+    } finally {
+      share.release(key);
+    }
+  }
+
+  private Reply call(Program program, byte[] question) {
+    try {
+      String id = UUID.randomUUID().toString();
+      return switch (client.post(program.url(), program.secret(), id, question)) {
+        case Result.Accepted(String body) -> new Reply.Answered(body.strip());
+        case Result.Rejected(var response) ->
+            new Reply.Failed("it answered " + HttpService.why(response).strip());
+        case Result.Failed(String reason) -> new Reply.Failed(reason);
+      };
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new Reply.Failed("the server is stopping");
-    } finally {
-      places.release();
     }
   }
 
   @Override
   public void close() {
-    http.close();
+    client.close();
   }
 }

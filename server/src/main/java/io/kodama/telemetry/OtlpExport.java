@@ -71,6 +71,8 @@ final class OtlpExport implements SpanExport {
   private void send(List<Span> spans) throws InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(address)
+            // Avoids "Upgrade: h2c", on which some servers drop the body. OTLP allows HTTP/1.1.
+            .version(HttpClient.Version.HTTP_1_1)
             .timeout(PATIENCE)
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString(json(spans)))

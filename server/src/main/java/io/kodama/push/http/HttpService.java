@@ -91,8 +91,29 @@ public final class HttpService implements AutoCloseable {
    * @throws IOException when there is no answer, or one that is too long
    */
   public HttpResponse<String> call(HttpRequest request) throws IOException, InterruptedException {
-    Streams host = streams(request.uri());
-    long deadline = System.nanoTime() + timeout.toNanos();
+    // Without TLS, Java offers HTTP/2 with "Upgrade: h2c". Some servers then drop the body.
+    return "http".equalsIgnoreCase(request.uri().getScheme())
+        ? callHttp1(request, deadline())
+        : call(request, streams(request.uri()), deadline());
+  }
+
+  /** Returns the {@link System#nanoTime} at which a call that starts now times out. */
+  long deadline() {
+    return System.nanoTime() + timeout.toNanos();
+  }
+
+  /** Like {@link #call}, over HTTP/1.1. The call has its own connection and waits for no other. */
+  HttpResponse<String> callHttp1(HttpRequest request, long deadline)
+      throws IOException, InterruptedException {
+    HttpRequest plain =
+        HttpRequest.newBuilder(request, (_, _) -> true)
+            .version(HttpClient.Version.HTTP_1_1)
+            .build();
+    return call(plain, new Streams(System::nanoTime), deadline);
+  }
+
+  private HttpResponse<String> call(HttpRequest request, Streams host, long deadline)
+      throws IOException, InterruptedException {
     boolean repeated = false;
     while (true) {
       host.enter(deadline);
@@ -179,8 +200,8 @@ public final class HttpService implements AutoCloseable {
     return answer.statusCode() + " " + said.substring(0, Math.min(SHOWN, said.length()));
   }
 
-  /** Seconds or a date (RFC 9110, section 10.2.3); at most a day. */
-  private static Optional<Duration> retryAfter(HttpResponse<String> answer, Instant now) {
+  /** Returns {@code Retry-After}: seconds or a date (RFC 9110, section 10.2.3); at most a day. */
+  public static Optional<Duration> retryAfter(HttpResponse<String> answer, Instant now) {
     return answer
         .headers()
         .firstValue("Retry-After")

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.programs;
+
+import org.jspecify.annotations.NullMarked;
