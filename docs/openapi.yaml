@@ -307,7 +307,8 @@ paths:
       summary: Have a link for a new password sent
       description: |
         Sends a letter to the address of whoever has this user name or address. The answer is the same, after the same time,
-        whether somebody does or not. Three letters an hour at most go to one person. 403 `not_allowed` on a server that sends no
+        whether somebody does or not. An account receives at most three reset emails in any hour, whether it is requested by username
+        or by address. 403 `not_allowed` on a server that sends no
         e-mail, where `email` is absent in `GET /server`: there an administrator makes a link.
       security: [{}]
       requestBody:
@@ -1089,6 +1090,7 @@ paths:
         The Model Context Protocol over streamable HTTP: revision 2026-07-28, in which each request stands alone, and those from
         2024-11-05 to 2025-11-25, without sessions. The tools find and read messages, list conversations and people, and send messages, each as the call
         of this API that does the same, with what its person may. `Authorization: Bearer` has the token of `POST /auth/assistants`, and no other.
+        OAuth is not supported. A request with an `Origin` that `http.allowed-origins` does not allow is refused with 403.
       security: []
       requestBody:
         required: true
@@ -1106,7 +1108,7 @@ paths:
               schema: {type: object}
         "202": {description: Taken; there is nothing to answer.}
         "400":
-          description: No message of the protocol, or headers that say something else.
+          description: A JSON-RPC error for a malformed message, or for headers that contradict the body.
           content:
             application/json:
               schema: {type: object}
@@ -1461,9 +1463,12 @@ paths:
       tags: [people]
       summary: Invite people by e-mail
       description: |
-        Sends each address an invitation for one person. Its code is in the letter alone, so that whoever makes an account by it
-        has that address. Who may invite to what is as for `POST /invites`; who is no administrator may send 100 a day. What the
-        mail server refuses is in `undeliverable` of the invitation. 403 `not_allowed` on a server that sends no e-mail.
+        Emails a single-use invitation to each of 1 to 200 addresses. The code appears only in the email, so an account created
+        with it gets that address. Permissions are the same as for `POST /invites`. The request is atomic: after an error, no
+        invitation exists and no email is sent. A user who is not an administrator can send 100 invitations in any 24 hours: 422
+        for more than 100 addresses, otherwise 429 with `Retry-After`. 422 if the user would have more than 1,000 active
+        invitations, 503 `busy` if the email queue is full, 403 `not_allowed` if email is not configured. A permanent rejection
+        by the SMTP server is reported later in the invitation's `undeliverable` field.
       requestBody:
         required: true
         content:
@@ -1792,8 +1797,8 @@ paths:
       tags: [rooms]
       summary: Leave a group or channel
       description: |
-        An owner who leaves hands the room on. A room that everybody has left stays, without owner, until a server
-        administrator deletes it. Whoever comes back finds the read marker where it was. A body is ignored.
+        An owner who leaves hands the room on, but never to a bot. A room that all people have left stays, without owner, until a server
+        administrator hands it over or deletes it. Whoever comes back finds the read marker where it was. A body is ignored.
       responses:
         "204": {description: The caller is no member any more.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -3425,7 +3430,8 @@ paths:
         The bot's `url` is called at once with `{"type": "command", "timestamp", "data": {room_id, user_id, username, display_name, command, text}}`,
         signed as [Standard Webhooks](https://www.standardwebhooks.com) says. It has 5 s to answer 2xx, with nothing or with
         `{text?, to?, buttons?}`: `text` is for the caller alone and stored nowhere, or with `"to": "room"` a message of the bot, which may
-        have `buttons`. Anything else is 502. One person may have programs called 5 times a second, with bursts of 30.
+        have `buttons`. Anything else is 502. One person may have programs called 5 times a second, with bursts of 30. A server waits for at
+        most 8 calls of one user and 24 calls to one bot at a time; past that the answer is 503.
       requestBody:
         required: true
         content:
@@ -3456,8 +3462,8 @@ paths:
     get:
       operationId: listListeners
       tags: [rooms]
-      summary: Programs that hear what is said in a room
-      description: For the room's owner and admins.
+      summary: List outgoing webhooks
+      description: For the room's owner and admins. Other members use `GET /rooms/{room_id}/integrations`.
       responses:
         "200":
           description: The listeners.
@@ -3473,13 +3479,16 @@ paths:
     post:
       operationId: addListener
       tags: [rooms]
-      summary: Have a program hear what is said
+      summary: Create an outgoing webhook
       description: |
-        From now on each new message and each change of one is sent to the URL, as `{"type": "message.created", "timestamp", "data"}` or
-        `message.changed`, where `data` is the message as it is in `GET /rooms/{room_id}/messages`: in the order of the room, at least once,
-        signed as [Standard Webhooks](https://www.standardwebhooks.com) says with the `secret` that is told this once. An answer other than 2xx, or none
-        within 10 s, is tried again for a day, and everything behind it waits; then it is left out and listed. Addresses that
-        are not public are called only where `push.private-networks` has them. A room has 20 at most.
+        From now on, the server posts each new message and each change of a message to the URL as `{"type", "timestamp", "data"}`. `type` is
+        `message.created` or `message.changed`, `timestamp` is when the message was sent or changed, and `data` is the message as in
+        `GET /rooms/{room_id}/messages`. Events arrive in the order of the room, at least once, signed according to
+        [Standard Webhooks](https://www.standardwebhooks.com) with the `secret`, which is returned only once.
+
+        A status other than 2xx, or no complete response within 10 s and 64 KiB, is retried for a day and blocks later events; then the event
+        is skipped and listed. `Retry-After` is honoured. The webhook pauses when the receiver answers 410 or when its owner, the caller, loses
+        access. An address that is not public must be in `push.private-networks`. A room has at most 20 outgoing webhooks.
       requestBody:
         required: true
         content:
@@ -3512,9 +3521,54 @@ paths:
     delete:
       operationId: removeListener
       tags: [rooms]
-      summary: Tell a program nothing any more
+      summary: Delete an outgoing webhook
       responses:
         "204": {description: It is gone.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/listeners/{listener_id}/confirm:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - name: listener_id
+        in: path
+        required: true
+        schema: {$ref: "#/components/schemas/Id"}
+    post:
+      operationId: confirmListener
+      tags: [rooms]
+      summary: Confirm an outgoing webhook
+      description: |
+        For the room's owner and admins. The caller becomes the webhook's owner. A paused webhook resumes where it stopped, so it also
+        receives the messages that were written during the pause. The URL and the secret stay the same. The audit log records
+        `listener_confirmed`. A body is ignored.
+      responses:
+        "204": {description: The webhook is active and belongs to the caller.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/integrations:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    get:
+      operationId: listIntegrations
+      tags: [rooms]
+      summary: Show whether a room has outgoing webhooks
+      description: For every member of the room. The response contains no URL and no secret.
+      responses:
+        "200":
+          description: The room's outgoing webhooks.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Integrations"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -3531,7 +3585,7 @@ paths:
     get:
       operationId: listUntold
       tags: [rooms]
-      summary: What a program did not hear within a day
+      summary: List skipped events
       description: The first 1,000 of the last 30 days.
       responses:
         "200":
@@ -3548,9 +3602,9 @@ paths:
     post:
       operationId: tellAgain
       tags: [rooms]
-      summary: Tell all of it once more
+      summary: Redeliver skipped events
       responses:
-        "204": {description: It is about to be told.}
+        "204": {description: The events are queued. A paused webhook receives them after it is confirmed.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -3565,7 +3619,7 @@ paths:
     get:
       operationId: listWebhooks
       tags: [rooms]
-      summary: Addresses at which programs write into a room
+      summary: List incoming webhooks
       description: For the room's owner and admins; without the addresses themselves.
       responses:
         "200":
@@ -3582,7 +3636,7 @@ paths:
     post:
       operationId: makeWebhook
       tags: [rooms]
-      summary: Have a program write into a room
+      summary: Create an incoming webhook
       description: |
         Makes an address that is told this once. Whoever has it can write there, and nothing else. A room has 50 at most. With a `url`,
         what the program writes may have buttons: `POST /rooms/{room_id}/messages/{seq}/buttons/{button_id}` says how it is called for them.
@@ -3620,7 +3674,7 @@ paths:
     delete:
       operationId: endWebhook
       tags: [rooms]
-      summary: End a webhook
+      summary: Delete an incoming webhook
       description: Nothing can be written at its address any more. What was written stays.
       responses:
         "204": {description: It is gone.}
@@ -3639,14 +3693,15 @@ paths:
     post:
       operationId: writeByWebhook
       tags: [messages]
-      summary: Write as a program
+      summary: Post a message through an incoming webhook
       description: |
         Takes what Slack's incoming webhooks take: `text`, `blocks` and `attachments` in Slack's own marks, which become Markdown, and
         `username` and `icon_emoji`, by which the program is called. The body is JSON, or a form with JSON in `payload`; other fields,
         such as `channel`, are ignored. `@name` names people by their user names, `<!channel>` everybody. A text longer than a message becomes
         several; when one of these is refused, send all of it again within a minute, and nothing comes twice. Buttons with a `url` are links in the
         text. Those without call the `url` of the webhook, where it has one: the first 5, each known by its `action_id` or `value`.
-        Answers once the messages can no longer be lost; there is no token.
+        Answers once the messages can no longer be lost; there is no token. Each sender name gets a bot account whose username ends with
+        its id. After 20 names, further ones post under the webhook's own name.
       security: []
       requestBody:
         required: true
@@ -3918,7 +3973,7 @@ paths:
       summary: Make rooms
       description: |
         At most 1,000 rooms with at most 100,000 members in all, each room's own counted once. All are made or none: 422
-        when one of the users does not exist. The first listed member owns a group or channel; a channel may
+        when one of the users does not exist. The first listed member owns a group or channel (if that is a bot, the room has no owner); a channel may
         begin without members, for those who will join. A direct room takes exactly two members, and is returned as it is
         when the pair has it. The answer is in the order of the request.
       security: [{access_token: []}, {api_key: []}]
@@ -3957,7 +4012,7 @@ paths:
       tags: [administration]
       summary: Give a room an owner, archive it or bring it back
       description: |
-        `owner_id` is somebody who is in the room, as long as anybody is (422), and not deactivated; who owned it becomes one of its
+        `owner_id` is somebody who is in the room, as long as anybody is (422), not deactivated, and not a bot (403); who owned it becomes one of its
         admins. `archived` as in `PATCH /rooms/{room_id}`. What is absent stays as it is. Everybody in the room hears of it, and it
         stands in the audit log. Direct rooms answer 404.
       security: [{access_token: []}, {api_key: []}]
@@ -6467,6 +6522,11 @@ components:
         certificate_ends_at:
           description: Last moment of the certificate that the port shows; null when it speaks no TLS.
           oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]
+        certificate_overdue_at:
+          description: |
+            When renewal of that certificate becomes overdue: a quarter of its lifetime, but at most 30 days, before it expires.
+            Absent when the port does not use TLS.
+          $ref: "#/components/schemas/Timestamp"
         backup_at:
           description: When the newest backup in `backup.dir` was made; null when there is none, or no such folder was named.
           oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]
@@ -6671,10 +6731,33 @@ components:
         url: {type: string}
         user_id:
           $ref: "#/components/schemas/Id"
-          description: Who added it.
+          description: The owner, who created the webhook or last confirmed it.
         created_at: {$ref: "#/components/schemas/Timestamp"}
-        error: {type: string, description: Why it did not take what was told last; absent where it did.}
-        untold: {type: integer, minimum: 0, description: How much it did not hear within a day.}
+        error: {type: string, description: Why the last delivery failed; absent after a success.}
+        untold: {type: integer, minimum: 0, description: The number of events that were skipped after a day of retries.}
+        paused: {$ref: "#/components/schemas/ListenerPause"}
+    ListenerPause:
+      type: string
+      description: |
+        Why an outgoing webhook receives nothing until a room admin confirms it; absent while it is active. `owner_lost_access`: its owner
+        left the room, was removed, stopped being a room admin, or was deactivated or deleted. `gone`: the
+        receiver answered 410. Later versions may add reasons.
+    Integrations:
+      type: object
+      required: [outgoing_webhooks]
+      properties:
+        outgoing_webhooks:
+          type: array
+          items:
+            type: object
+            required: [listener_id, user_id, created_at]
+            properties:
+              listener_id: {$ref: "#/components/schemas/Id"}
+              user_id:
+                $ref: "#/components/schemas/Id"
+                description: The owner, who created the webhook or last confirmed it.
+              created_at: {$ref: "#/components/schemas/Timestamp"}
+              paused: {$ref: "#/components/schemas/ListenerPause"}
     AddedListener:
       type: object
       required: [listener_id, url, secret, user_id, created_at, untold]
@@ -7202,7 +7285,7 @@ components:
             `user_reactivated`, `user_removed`, `admin_named`, `admin_ended`, `reset_made`, `password_reset`, `api_key_made`, `api_key_revoked`,
             `identity_linked`, `identity_removed`, `second_step_on`, `second_step_off`, `recovery_code_used`,
             `passkey_added`, `passkey_removed`, `sign_in_refused`, `mail_refused`, `sign_in_ended`, `webhook_made`,
-            `webhook_ended`, `assistant_added`, `assistant_removed`, `listener_added`,
+            `webhook_ended`, `assistant_added`, `assistant_removed`, `listener_added`, `listener_confirmed`,
             `listener_removed`, `rooms_exported`, `bot_added`, `bot_changed`, `bot_renewed`, `bot_removed`; later versions may know more.
         target: {type: string, description: "The id of what it was done to, else a name; empty for the server."}
         address: {type: string, description: "Of the client; empty for the server's own machine."}

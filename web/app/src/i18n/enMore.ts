@@ -301,6 +301,20 @@ export const enMore = {
     other: "{count} messages could not be delivered.",
   },
   "listeners.again": "Send again",
+  "listeners.paused": "Paused because its owner lost access.",
+  "listeners.paused.gone": "Paused because the receiver answered 410 Gone.",
+  "listeners.confirm": "Confirm and resume",
+  "listeners.confirm.hint":
+    "Confirm only if you trust this URL. You become the owner, and messages written during the pause are sent to it too.",
+  "listeners.notice.active": {
+    one: "{count} outgoing webhook sends the messages of this conversation to an external service.",
+    other: "{count} outgoing webhooks send the messages of this conversation to external services.",
+  },
+  "listeners.notice.paused": {
+    one: "{count} outgoing webhook is paused. If an admin resumes it, it also receives the messages written during the pause.",
+    other:
+      "{count} outgoing webhooks are paused. If an admin resumes them, they also receive the messages written during the pause.",
+  },
   "webhooks.title": "Incoming webhooks",
   "webhooks.make": "Add an incoming webhook",
   "webhooks.hint":
@@ -391,6 +405,7 @@ export const enMore = {
   "audit.assistant_added": "Assistant added",
   "audit.assistant_removed": "Assistant removed",
   "audit.listener_added": "Outgoing webhook added",
+  "audit.listener_confirmed": "Outgoing webhook confirmed",
   "audit.listener_removed": "Outgoing webhook deleted",
   "audit.rooms_exported": "All conversations saved",
   "audit.bot_added": "Bot added",

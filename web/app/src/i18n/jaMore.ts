@@ -298,6 +298,18 @@ export const jaMore: MoreTexts = {
     "送られた内容がここからのものかを、相手のプログラムがこれで確かめます（Standard Webhooks）。表示されるのは今だけです。",
   "listeners.untold": { other: "{count}件のメッセージを届けられませんでした。" },
   "listeners.again": "もう一度送信",
+  "listeners.paused": "所有者がアクセス権を失ったため、一時停止しています。",
+  "listeners.paused.gone": "送信先が410 Goneを返したため、一時停止しています。",
+  "listeners.confirm": "承認して再開",
+  "listeners.confirm.hint":
+    "このURLを信頼できる場合のみ承認してください。あなたが所有者になり、一時停止中に書かれたメッセージも送信されます。",
+  "listeners.notice.active": {
+    other: "{count}件の送信Webhookが、この会話のメッセージを外部サービスに送信しています。",
+  },
+  "listeners.notice.paused": {
+    other:
+      "{count}件の送信Webhookが一時停止中です。管理者が再開すると、一時停止中に書かれたメッセージも送信されます。",
+  },
   "webhooks.title": "受信Webhook",
   "webhooks.make": "受信Webhookを追加",
   "webhooks.hint":
@@ -388,6 +400,7 @@ export const jaMore: MoreTexts = {
   "audit.assistant_added": "アシスタントを追加",
   "audit.assistant_removed": "アシスタントを削除",
   "audit.listener_added": "送信Webhookを追加",
+  "audit.listener_confirmed": "送信Webhookを承認",
   "audit.listener_removed": "送信Webhookを削除",
   "audit.rooms_exported": "すべての会話を保存",
   "audit.bot_added": "ボットを追加",

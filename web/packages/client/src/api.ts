@@ -33,6 +33,7 @@ import type {
   Hold,
   Identity,
   Import,
+  Integrations,
   Invitation,
   Invite,
   InviteRequest,
@@ -502,6 +503,17 @@ export class KodamaApi {
 
   addListener(roomId: string, url: string, options?: CallOptions): Promise<AddedListener> {
     return this.#calls.call("POST", `${roomPath(roomId)}/listeners`, { url }, options);
+  }
+
+  /** Takes over an outgoing webhook. A paused one resumes, and receives the messages it missed. */
+  confirmListener(roomId: string, listenerId: string, options?: CallOptions): Promise<void> {
+    const path = `${roomPath(roomId)}/listeners/${encodeURIComponent(listenerId)}/confirm`;
+    return this.#calls.call("POST", path, undefined, options);
+  }
+
+  /** The room's outgoing webhooks without their URLs; for every member. */
+  integrations(roomId: string, options?: CallOptions): Promise<Integrations> {
+    return this.#calls.call("GET", `${roomPath(roomId)}/integrations`, undefined, options);
   }
 
   removeListener(roomId: string, listenerId: string, options?: CallOptions): Promise<void> {

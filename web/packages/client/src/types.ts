@@ -477,16 +477,30 @@ export interface Untold {
   readonly again: boolean;
 }
 
-/** A program that hears what is said in a room. */
-export interface Listener {
+/** What every member of a room can see of an outgoing webhook. */
+export interface ListenerSummary {
   readonly listenerId: string;
-  readonly url: string;
-  /** Who added it. */
+  /** The owner, who created the webhook or last confirmed it. */
   readonly userId: string;
   readonly createdAt: string;
-  /** Why it did not take what was told last; absent where it did. */
+  /**
+   * Why it receives nothing until a room admin confirms it; absent while it is active.
+   * `gone` means that the receiver answered 410. Later servers may add reasons.
+   */
+  readonly paused?: "owner_lost_access" | "gone" | (string & {});
+}
+
+/** The integrations of a room, as every member can see them. */
+export interface Integrations {
+  readonly outgoingWebhooks: readonly ListenerSummary[];
+}
+
+/** An outgoing webhook, as room admins see it. */
+export interface Listener extends ListenerSummary {
+  readonly url: string;
+  /** Why the last delivery failed; absent after a success. */
   readonly error?: string;
-  /** How much it did not hear within a day. */
+  /** The number of events that were skipped after a day of retries. */
   readonly untold: number;
 }
 
@@ -858,6 +872,8 @@ export interface ProcessMetrics {
   readonly diskTotalBytes?: number | null;
   /** Last moment of the certificate that the port shows; null without TLS. */
   readonly certificateEndsAt?: string | null;
+  /** When renewal of that certificate becomes overdue; absent without TLS. */
+  readonly certificateOverdueAt?: string;
   /** When the newest backup was made; null when none is known. */
   readonly backupAt?: string | null;
   /** When the oldest one was made that is still there. */

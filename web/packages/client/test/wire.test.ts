@@ -124,6 +124,7 @@ const CALLS: Record<string, (api: KodamaApi, body: never) => Promise<unknown>> =
   runCommand: (api, { name, text }: { name: string; text: string }) =>
     api.bots.run("5", name, text),
   pressButton: (api) => api.bots.press("5", 12, "take"),
+  listIntegrations: (api) => api.integrations("5"),
   listListeners: (api) => api.listeners("5"),
   addListener: (api, { url }: { url: string }) => api.addListener("5", url),
   listUntold: (api) => api.untold("5", "1"),

@@ -38,6 +38,7 @@ export const ACTIONS = [
   "assistant_added",
   "assistant_removed",
   "listener_added",
+  "listener_confirmed",
   "listener_removed",
   "rooms_exported",
   "bot_added",

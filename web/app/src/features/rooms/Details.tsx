@@ -8,7 +8,7 @@ import { useRoomName } from "../../chat/names";
 import { useT } from "../../i18n/i18n";
 import { Button, IconButton } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
-import { Listeners } from "./Listeners";
+import { Listeners, ListenersNotice } from "./Listeners";
 import { type Change, Managing } from "./Managing";
 import { Members } from "./Members";
 import { PersonFacts } from "./PersonFacts";
@@ -82,6 +82,7 @@ export default function Details({
         <RoomKeeping room={room} />
         {isLookedAfter(room) && <Webhooks room={room} />}
         {isLookedAfter(room) && <Listeners room={room} />}
+        {!room.peer && !isLookedAfter(room) && <ListenersNotice room={room} />}
         <SaveRoom room={room} />
         {room.roomType !== "direct" && <Actions room={room} onChoose={setChange} />}
       </div>

@@ -4,6 +4,7 @@ import { useChat } from "../../chat/context";
 import { AddressField, ProgramDialog } from "../../chat/ProgramDialog";
 import { Program, ProgramSection, usePrograms } from "../../chat/Programs";
 import { useT } from "../../i18n/i18n";
+import { Button } from "../../ui/Button";
 
 /** The programs that hear what is said in the room, for who looks after it. */
 export function Listeners({ room: { roomId } }: { readonly room: Room }) {
@@ -26,6 +27,14 @@ export function Listeners({ room: { roomId } }: { readonly room: Room }) {
             end={t("webhooks.end")}
             onEnd={() => listeners.change(() => api.removeListener(roomId, listener.listenerId))}
           >
+            {listener.paused !== undefined && (
+              <Paused
+                listener={listener}
+                onConfirm={() =>
+                  listeners.change(() => api.confirmListener(roomId, listener.listenerId))
+                }
+              />
+            )}
             <Troubles
               listener={listener}
               onAgain={() => listeners.change(() => api.tellAgain(roomId, listener.listenerId))}
@@ -37,6 +46,49 @@ export function Listeners({ room: { roomId } }: { readonly room: Room }) {
         <Adding roomId={roomId} onAdded={listeners.added} onClose={() => setAdding(false)} />
       )}
     </>
+  );
+}
+
+/** Shows a plain member that the room has outgoing webhooks; renders nothing when it has none. */
+export function ListenersNotice({ room: { roomId } }: { readonly room: Room }) {
+  const t = useT();
+  const { api } = useChat().client;
+  const { items = [] } = usePrograms(
+    useCallback(async () => (await api.integrations(roomId)).outgoingWebhooks, [api, roomId]),
+  );
+  const paused = items.filter((item) => item.paused !== undefined).length;
+  const active = items.length - paused;
+  return items.length === 0 ? null : (
+    <section aria-label={t("listeners.title")} className="space-y-1 px-5 pt-3 text-sm">
+      <h3 className="font-bold">{t("listeners.title")}</h3>
+      {active > 0 && <p>{t("listeners.notice.active", { count: active })}</p>}
+      {paused > 0 && <p>{t("listeners.notice.paused", { count: paused })}</p>}
+    </section>
+  );
+}
+
+/** Shows the whole URL, because the admin has to decide whether to trust it. */
+function Paused({
+  listener: { paused, url },
+  onConfirm,
+}: {
+  readonly listener: Listener;
+  readonly onConfirm: () => void;
+}) {
+  const t = useT();
+  return (
+    <div className="space-y-1 pb-2 text-fine">
+      <p className="text-danger">
+        {t(paused === "gone" ? "listeners.paused.gone" : "listeners.paused")}
+      </p>
+      <p translate="no" className="wrap-anywhere">
+        {url}
+      </p>
+      <p className="text-ink-faint">{t("listeners.confirm.hint")}</p>
+      <Button size="small" onClick={onConfirm}>
+        {t("listeners.confirm")}
+      </Button>
+    </div>
   );
 }
 

@@ -6,7 +6,7 @@ import { room } from "../../../test/values";
 import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
 import { useLanguage } from "../../i18n/i18n";
-import { Listeners } from "./Listeners";
+import { Listeners, ListenersNotice } from "./Listeners";
 import { Webhooks } from "./Webhooks";
 
 const CREATED = { userId: "u1", createdAt: "2026-01-01T00:00:00.000Z" };
@@ -18,7 +18,7 @@ const ARCHIVE: Listener = {
   ...CREATED,
 };
 
-function show(api: object, Part: typeof Webhooks | typeof Listeners) {
+function show(api: object, Part: typeof ListenersNotice) {
   const chat = { client: { api } } as unknown as Chat;
   render(
     <ChatProvider value={chat}>
@@ -72,6 +72,32 @@ test("a program hears again what it did not take", async () => {
   await userEvent.click(screen.getByRole("button", { name: "Send again" }));
   expect(tellAgain).toHaveBeenCalledExactlyOnceWith("r1", "8");
   expect(screen.queryByText(/could not be delivered/)).toBeNull();
+});
+
+test.each([
+  ["owner_lost_access", "Paused because its owner lost access."],
+  ["gone", "Paused because the receiver answered 410 Gone."],
+])("an admin confirms an outgoing webhook that is paused as %s", async (paused, reason) => {
+  const listeners = vi.fn(async (): Promise<Listener[]> => [{ ...ARCHIVE, paused }]);
+  const confirmListener = vi.fn(async () => undefined);
+  show({ listeners, confirmListener }, Listeners);
+  await screen.findByText(reason);
+  expect(screen.getByText(ARCHIVE.url)).toBeVisible();
+
+  listeners.mockResolvedValue([ARCHIVE]);
+  await userEvent.click(screen.getByRole("button", { name: "Confirm and resume" }));
+  expect(confirmListener).toHaveBeenCalledExactlyOnceWith("r1", "8");
+  expect(screen.queryByText(reason)).toBeNull();
+});
+
+test("a member sees that the room has outgoing webhooks", async () => {
+  const one = { listenerId: "8", ...CREATED };
+  const integrations = async () => ({ outgoingWebhooks: [one, one, { ...one, paused: "gone" }] });
+  show({ integrations }, ListenersNotice);
+
+  expect(await screen.findByText(/^2 outgoing webhooks send/)).toBeVisible();
+  expect(screen.getByText(/^1 outgoing webhook is paused/)).toBeVisible();
+  expect(screen.queryByRole("button")).toBeNull();
 });
 
 test("a server of the version before has no such part", async () => {

@@ -10,14 +10,16 @@ import io.kodama.message.UserId;
 import io.kodama.programs.Programs;
 import io.kodama.store.ListenerStore;
 import io.kodama.store.ListenerStore.Listener;
+import io.kodama.store.ListenerStore.Pause;
 import io.kodama.store.ListenerStore.Untold;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Other programs that hear what is said in a room, for its owner and admins. */
+/** Outgoing webhooks. Room admins manage them; every member can see that they exist. */
 final class ListenerRoutes {
 
   private static final String ALL = "/rooms/:room_id/listeners";
@@ -41,6 +43,8 @@ final class ListenerRoutes {
         Endpoint.of("GET", ALL, USER_READ, this::list),
         Endpoint.of("POST", ALL, USER_READ_WRITE, this::add),
         Endpoint.of("DELETE", ONE, USER_WRITE, this::remove),
+        Endpoint.of("POST", ONE + "/confirm", USER_READ_WRITE, this::confirm),
+        Endpoint.of("GET", "/rooms/:room_id/integrations", USER_READ, this::integrations),
         Endpoint.of("GET", ONE + "/untold", USER_READ, this::untold),
         Endpoint.of("POST", ONE + "/untold", USER_WRITE, this::tellAgain));
   }
@@ -49,8 +53,9 @@ final class ListenerRoutes {
 
   /**
    * @param secret with which calls are signed; told once
-   * @param userId who added it
+   * @param userId the owner
    * @param error of the last attempt
+   * @param paused null while it is active
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record ListenerView(
@@ -60,7 +65,8 @@ final class ListenerRoutes {
       UserId userId,
       Instant createdAt,
       @Nullable String error,
-      long untold) {
+      long untold,
+      @Nullable String paused) {
 
     static ListenerView of(Listener listener, @Nullable String secret) {
       return new ListenerView(
@@ -70,8 +76,26 @@ final class ListenerRoutes {
           listener.madeBy(),
           listener.createdAt(),
           listener.error(),
-          listener.untold());
+          listener.untold(),
+          pause(listener));
     }
+  }
+
+  /** What every member may know of a webhook. The URL can hold a secret, and so can an error. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record SummaryView(String listenerId, UserId userId, Instant createdAt, @Nullable String paused) {
+
+    static SummaryView of(Listener listener) {
+      return new SummaryView(
+          Long.toString(listener.id()), listener.madeBy(), listener.createdAt(), pause(listener));
+    }
+  }
+
+  record Integrations(List<SummaryView> outgoingWebhooks) {}
+
+  private static @Nullable String pause(Listener listener) {
+    Pause paused = listener.paused();
+    return paused == null ? null : paused.name().toLowerCase(Locale.ROOT);
   }
 
   record All(List<ListenerView> listeners) {}
@@ -106,13 +130,36 @@ final class ListenerRoutes {
     RoomId room = room(call);
     String url = Fields.url(Fields.required(call.body(Wanted.class).url(), "url"));
     Listener listener =
-        new Listener(ids.getAsLong(), room, url, call.userId(), clock.instant(), null, 0);
+        new Listener(ids.getAsLong(), room, url, call.userId(), clock.instant(), null, 0, null);
     String secret = Programs.newSecret();
-    if (!listeners.add(listener, secret, call.actor())) {
-      throw Problem.invalid(
-          "a room has at most %d listeners: remove some first".formatted(ListenerStore.MOST));
-    }
-    return Answer.created(ListenerView.of(listener, secret));
+    return switch (listeners.add(listener, secret, call.actor())) {
+      case DONE -> Answer.created(ListenerView.of(listener, secret));
+      case NOT_ADMIN -> throw notAdmin();
+      case TOO_MANY ->
+          throw Problem.invalid(
+              "a room has at most %d outgoing webhooks: delete one first"
+                  .formatted(ListenerStore.MOST));
+    };
+  }
+
+  private Answer confirm(Call call) {
+    RoomId room = room(call);
+    long id = call.idInPath("listener_id");
+    return switch (listeners.confirm(id, room, call.userId(), call.actor(), clock.instant())) {
+      case DONE -> Answer.done();
+      case NOT_ADMIN -> throw notAdmin();
+      case NOT_FOUND -> throw Problem.notFound("listener");
+    };
+  }
+
+  private static Problem notAdmin() {
+    return Problem.notAllowed("only an active room admin can own an outgoing webhook");
+  }
+
+  private Answer integrations(Call call) {
+    RoomId room = call.roomInPath();
+    access.member(room, call.userId());
+    return Answer.ok(new Integrations(listeners.list(room).stream().map(SummaryView::of).toList()));
   }
 
   private Answer remove(Call call) {

@@ -3,29 +3,52 @@ package io.kodama.callout;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.kodama.message.Message;
+import io.kodama.message.Replies;
+import io.kodama.message.Revision;
 import io.kodama.protocol.MessageJson;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * What a listener hears at once.
+ * One event for an outgoing webhook.
  *
  * @param rev of a change; 0 for a new message
+ * @param timestamp when the message was sent or changed
  */
-record Event(Message message, long rev) {
+record Event(Message message, long rev, Instant timestamp) {
 
   private static final JsonFactory JSON = new JsonFactory();
 
   static Event created(Message message) {
-    return new Event(message, 0);
+    return new Event(message, 0, message.timestamp());
   }
 
-  static Event changed(Message message) {
-    return new Event(message, message.revision().rev());
+  /**
+   * @param changedAt empty when the store no longer has it; the latest time in the message is used
+   */
+  static Event changed(Message message, long rev, Optional<Instant> changedAt) {
+    Instant time = changedAt.orElseGet(() -> latestTime(message));
+    return new Event(message, rev, time.truncatedTo(ChronoUnit.MILLIS));
   }
 
-  /** The same whenever it is told. */
+  private static Instant latestTime(Message message) {
+    Revision revision = message.revision();
+    Replies replies = revision.replies();
+    return Stream.of(
+            revision.editedAt(), revision.pinnedAt(), replies == null ? null : replies.lastAt())
+        .filter(Objects::nonNull)
+        .max(Comparator.naturalOrder())
+        .orElse(message.timestamp());
+  }
+
+  /** Returns the {@code webhook-id}, which is the same for each attempt. */
   String id(long listener) {
     return "%d-%d-%d".formatted(listener, message.seq(), rev);
   }
@@ -35,7 +58,7 @@ record Event(Message message, long rev) {
     try (JsonGenerator json = JSON.createGenerator(out)) {
       json.writeStartObject();
       json.writeStringField("type", rev == 0 ? "message.created" : "message.changed");
-      json.writeStringField("timestamp", message.timestamp().toString());
+      json.writeStringField("timestamp", timestamp.toString());
       json.writeFieldName("data");
       MessageJson.write(json, message);
       json.writeEndObject();
