@@ -45,18 +45,18 @@ WHERE r.room_id = :room_id AND r.room_type <> 'direct'
 -- Members but for the owner, with a folded text in their names.
 SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at
 FROM room_members m JOIN users u ON u.user_id = m.user_id
-WHERE m.room_id = :room_id AND m.left_at IS NULL AND m.role <> 'owner' AND NOT u.deactivated
+WHERE m.room_id = :room_id AND m.left_at IS NULL AND m.role <> 'owner' AND NOT u.deactivated AND NOT u.is_bot
   AND (:part = '' OR strpos(coalesce(u.search_key, u.display_key || E'\n' || u.username_key), :part) > 0)
 ORDER BY (m.role = 'admin') DESC, m.joined_at, m.user_id LIMIT :limit
 
 -- name: is_left
 -- Whether somebody who could own the room is in it.
 SELECT EXISTS (SELECT FROM room_members m JOIN users u ON u.user_id = m.user_id
-  WHERE m.room_id = :room_id AND m.left_at IS NULL AND NOT u.deactivated)
+  WHERE m.room_id = :room_id AND m.left_at IS NULL AND NOT u.deactivated AND NOT u.is_bot)
 
 -- name: heir
--- Whether a user who may own rooms is in this one, and owns it.
-SELECT m.user_id IS NOT NULL, coalesce(m.role = 'owner', false)
+-- Whether an active user is in this room, owns it, and is a bot.
+SELECT m.user_id IS NOT NULL, coalesce(m.role = 'owner', false), u.is_bot
 FROM users u LEFT JOIN room_members m ON m.room_id = :room_id AND m.user_id = u.user_id AND m.left_at IS NULL
 WHERE u.user_id = :user_id AND NOT u.deactivated AND NOT u.former
 

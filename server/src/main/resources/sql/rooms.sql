@@ -162,11 +162,11 @@ UPDATE room_members SET left_at = :now, role = 'member' WHERE room_id = :room_id
 UPDATE rooms SET members_count = members_count + :change WHERE room_id = :room_id
 
 -- name: pass_ownership
--- The longest-standing admin, else member, becomes owner; who is deactivated only when there is nobody else, and none when nobody
--- is left.
+-- The longest-standing admin, else member, becomes owner; a deactivated user only when there is no other. Bots never inherit, so the
+-- room has no owner when only bots are left.
 UPDATE room_members SET role = 'owner' WHERE (room_id, user_id) = (
   SELECT m.room_id, m.user_id FROM room_members m JOIN users u ON u.user_id = m.user_id
-  WHERE m.room_id = :room_id AND m.left_at IS NULL
+  WHERE m.room_id = :room_id AND m.left_at IS NULL AND NOT u.is_bot
   ORDER BY u.deactivated, (m.role = 'admin') DESC, m.joined_at, m.user_id LIMIT 1)
 RETURNING user_id
 

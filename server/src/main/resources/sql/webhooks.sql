@@ -20,14 +20,18 @@ FROM webhook_writers w JOIN webhooks h ON h.webhook_id = w.webhook_id WHERE w.us
 UPDATE webhooks SET used_at = :now WHERE webhook_id = :webhook_id
 
 -- name: delete_webhook
-DELETE FROM webhooks WHERE webhook_id = :webhook_id AND room_id = :room_id
+DELETE FROM webhooks WHERE webhook_id = :webhook_id AND room_id = :room_id RETURNING name
+
+-- name: lock_webhook
+SELECT FROM webhooks WHERE webhook_id = :webhook_id FOR NO KEY UPDATE
 
 -- name: writers_of_webhook
-SELECT name, user_id FROM webhook_writers WHERE webhook_id = :webhook_id
+-- An account that an administrator deleted is replaced on the next message.
+SELECT w.name, w.user_id FROM webhook_writers w JOIN users u ON u.user_id = w.user_id WHERE w.webhook_id = :webhook_id AND NOT u.former
 
 -- name: add_writer
--- Answers the one who writes by that name: of two at once the first.
-WITH program AS (UPDATE users SET is_bot = true WHERE user_id = :user_id)
+WITH account AS (
+  INSERT INTO users (user_id, username, username_key, display_name, display_key, search_key, created_at, is_bot)
+  VALUES (:user_id, :username, :username_key, :name, :display_key, :search_key, :now, true))
 INSERT INTO webhook_writers (webhook_id, name, user_id) VALUES (:webhook_id, :name, :user_id)
-ON CONFLICT (webhook_id, name) DO UPDATE SET name = excluded.name
-RETURNING user_id
+ON CONFLICT (webhook_id, name) DO UPDATE SET user_id = excluded.user_id

@@ -78,6 +78,8 @@ final class RoomCare {
       case HandedOver.Unchanged() -> {}
       case HandedOver.NotMember() ->
           throw Problem.invalid("a room is given to somebody who is in it, while there is anybody");
+      case HandedOver.IsBot() ->
+          throw Problem.notAllowed("a bot cannot own a room: choose a person");
       case HandedOver.UnknownUser() -> throw Problem.notFound("user");
       case HandedOver.UnknownRoom() -> throw RoomAccess.absent();
     }

@@ -154,10 +154,9 @@ final class RoomCareRoutes {
     String text = call.text("query");
     String part = text == null ? "" : text;
     int limit = call.limit(100, 20);
+    List<User> found = store.successors(id, part, limit).orElseGet(() -> users.search(part, limit));
     return Answer.ok(
-        new Successors(
-            views.users(
-                store.successors(id, part, limit).orElseGet(() -> users.search(part, limit)))));
+        new Successors(views.users(found).stream().filter(user -> !user.profile().bot()).toList()));
   }
 
   private Kept existing(Call call) {

@@ -10,7 +10,6 @@ import io.kodama.intake.Submission;
 import io.kodama.message.Button;
 import io.kodama.message.MessageText;
 import io.kodama.message.Placement;
-import io.kodama.message.Role;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.programs.Programs;
@@ -44,6 +43,7 @@ final class WebhookRoutes {
 
   private final Webhooks webhooks;
   private final RoomStore rooms;
+  private final WebhookWriters writers;
   private final Parts parts;
   private final RoomAccess access;
   private final Announcements announcements;
@@ -62,6 +62,7 @@ final class WebhookRoutes {
       InstantSource clock) {
     this.webhooks = ports.people().webhooks();
     this.rooms = ports.rooms();
+    this.writers = new WebhookWriters(webhooks, rooms, announcements, news, clock);
     this.parts = new Parts(ports.messages(), clock);
     this.access = access;
     this.announcements = announcements;
@@ -168,11 +169,8 @@ final class WebhookRoutes {
     if (texts.isEmpty()) {
       throw Problem.invalid("no_text");
     }
-    UserId writer = webhooks.writer(webhook, name(webhook, payload));
-    if (rooms.membership(webhook.roomId(), writer).isEmpty()) {
-      letIn(webhook, writer);
-    }
     int count = Math.min(texts.size(), MOST_PARTS);
+    UserId writer = writers.resolve(webhook, name(webhook, payload), texts.subList(0, count));
     List<UUID> clientIds = parts.clientIds(webhook.roomId(), writer, body, count);
     for (int part = 0; part < count; part++) {
       boolean isLast = part == count - 1;
@@ -235,16 +233,6 @@ final class WebhookRoutes {
     String icon =
         EmojiNames.emoji(payload.path("icon_emoji").asText("").replace(":", "")).orElse("");
     return (icon + " " + (own.isBlank() ? webhook.name() : own)).strip();
-  }
-
-  private void letIn(Webhook webhook, UserId writer) {
-    RoomId room = webhook.roomId();
-    rooms.putMember(room, writer, Role.MEMBER, webhook.madeBy(), clock.instant());
-    rooms
-        .find(room)
-        .map(found -> Announcements.added(found, List.of(writer)))
-        .ifPresent(announcements::changed);
-    news.membersChanged(room);
   }
 
   private static Problem absent() {

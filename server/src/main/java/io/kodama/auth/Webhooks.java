@@ -23,23 +23,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Webhooks {
 
-  /** More names than this are one: a program that counts in its name makes no crowd. */
+  /** The most sender names of one webhook. Further names post under the webhook's own name. */
   private static final int MOST_WRITERS = 20;
 
-  private static final int MOST_TRIES = 50;
-  private static final int LONGEST_USERNAME = 48;
+  /** Leaves room for a hyphen and an id. */
+  private static final int LONGEST_USERNAME = 40;
+
   private static final int LONGEST_NAME = 64;
   private static final Duration BETWEEN_NOTES = Duration.ofHours(1);
 
   private final WebhookStore store;
-  private final UserStore users;
   private final LongSupplier ids;
   private final InstantSource clock;
   private final Secrets secrets = new Secrets();
 
   public Webhooks(WebhookStore store, UserStore users, LongSupplier ids, InstantSource clock) {
     this.store = store;
-    this.users = users;
     this.ids = ids;
     this.clock = clock;
   }
@@ -100,30 +99,38 @@ public final class Webhooks {
   }
 
   /**
-   * The account of a program, which nobody can sign in to.
+   * Returns the existing account that posts under a sender name.
    *
-   * @param name as the program calls itself
+   * @param name the sender name in the request
    */
-  public UserId writer(Webhook webhook, String name) {
+  public Optional<UserId> findWriter(Webhook webhook, String name) {
     Map<String, UserId> writers = store.writers(webhook.id());
-    String shown = AccountRules.displayName(cut(name, LONGEST_NAME)).orElse(webhook.name());
-    String known = writers.size() >= MOST_WRITERS ? webhook.name() : shown;
-    UserId writer = writers.get(known);
-    return writer != null ? writer : store.addWriter(webhook.id(), known, account(known));
+    UserId writer = writers.get(displayName(webhook, name));
+    return Optional.ofNullable(
+        writer == null && writers.size() >= MOST_WRITERS ? writers.get(webhook.name()) : writer);
   }
 
-  private UserId account(String name) {
-    String letters = name.strip().replaceAll("[^\\p{L}\\p{Nd}]+", "-").replaceAll("^-|-$", "");
-    String base = AccountRules.newUsername(cut(letters, LONGEST_USERNAME)).orElse("webhook");
-    for (int number = 1; number <= MOST_TRIES; number++) {
-      UserId id = new UserId(ids.getAsLong());
-      String username = number == 1 ? base : base + "-" + number;
-      NewUser account = new NewUser(id, username, name, null, clock.instant());
-      if (users.createAll(List.of(account)).getFirst().userId().equals(id)) {
-        return id;
-      }
-    }
-    throw new IllegalStateException("no user name is free that is like " + base);
+  /**
+   * Like {@link #findWriter}, but creates a missing account. The account cannot sign in.
+   *
+   * @return empty when the webhook was deleted
+   */
+  public Optional<UserId> writer(Webhook webhook, String name) {
+    return store
+        .addWriter(webhook.id(), account(displayName(webhook, name)), MOST_WRITERS)
+        .or(() -> store.addWriter(webhook.id(), account(webhook.name()), Integer.MAX_VALUE));
+  }
+
+  private static String displayName(Webhook webhook, String name) {
+    return AccountRules.displayName(cut(name, LONGEST_NAME)).orElse(webhook.name());
+  }
+
+  /** The username ends with the id, so it is always free and takes no name that a person wants. */
+  private NewUser account(String name) {
+    UserId id = new UserId(ids.getAsLong());
+    String letters = name.replaceAll("[^\\p{L}\\p{Nd}]+", "-").replaceAll("^-|-$", "");
+    String base = AccountRules.newUsername(letters).orElse("webhook");
+    return new NewUser(id, cut(base, LONGEST_USERNAME) + "-" + id, name, null, clock.instant());
   }
 
   private static String cut(String text, int longest) {

@@ -86,6 +86,9 @@ public interface RoomCareStore {
     /** Only somebody who is in the room can be given it, as long as there is one. */
     record NotMember() implements HandedOver {}
 
+    /** Bots and the accounts of webhooks cannot own a room. */
+    record IsBot() implements HandedOver {}
+
     /** No such user, or one who is deactivated. */
     record UnknownUser() implements HandedOver {}
 

@@ -33,8 +33,14 @@ public interface WebhookStore {
   /** The accounts in whose names it writes, by the names that programs gave themselves. */
   Map<String, UserId> writers(long id);
 
-  /** Has an account write by a name; answers the one that does already. */
-  UserId addWriter(long id, String name, UserId user);
+  /**
+   * Creates a bot account for a webhook, unless the webhook has one with that display name.
+   *
+   * @param most the limit of accounts for this webhook
+   * @return the account with that display name; empty when the limit is reached or the webhook was
+   *     deleted
+   */
+  Optional<UserId> addWriter(long id, UserStore.NewUser account, int most);
 
   /**
    * @param usedAt to the hour; null for never

@@ -138,7 +138,7 @@ public final class PostgresRoomCareStore implements RoomCareStore {
     }
   }
 
-  private record Heir(boolean isMember, boolean isOwner) {}
+  private record Heir(boolean isMember, boolean isOwner, boolean isBot) {}
 
   @Override
   public HandedOver handOver(RoomId room, UserId to, Actor by, Instant now) {
@@ -153,6 +153,9 @@ public final class PostgresRoomCareStore implements RoomCareStore {
           }
           if (heir.isEmpty()) {
             return new HandedOver.UnknownUser();
+          }
+          if (heir.get().isBot()) {
+            return new HandedOver.IsBot();
           }
           if (heir.get().isOwner()) {
             return new HandedOver.Unchanged();
@@ -178,7 +181,8 @@ public final class PostgresRoomCareStore implements RoomCareStore {
     try (Query statement = HEIR.on(connection)) {
       statement.set("room_id", room.value());
       statement.set("user_id", user.value());
-      return statement.one(row -> new Heir(row.getBoolean(1), row.getBoolean(2)));
+      return statement.one(
+          row -> new Heir(row.getBoolean(1), row.getBoolean(2), row.getBoolean(3)));
     }
   }
 

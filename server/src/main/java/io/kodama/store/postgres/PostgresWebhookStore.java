@@ -6,7 +6,9 @@ import io.kodama.store.Actor;
 import io.kodama.store.AuditStore.Action;
 import io.kodama.store.Program;
 import io.kodama.store.TokenHash;
+import io.kodama.store.UserStore.NewUser;
 import io.kodama.store.WebhookStore;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -20,6 +22,7 @@ public final class PostgresWebhookStore implements WebhookStore {
 
   private static final Sql INSERT = Sql.of("webhooks", "insert_webhook");
   private static final Sql LIST = Sql.of("webhooks", "list_webhooks");
+  private static final Sql LOCK = Sql.of("webhooks", "lock_webhook");
   private static final Sql FIND = Sql.of("webhooks", "find_webhook");
   private static final Sql OF_WRITER = Sql.of("webhooks", "webhook_of_writer");
   private static final Sql USE = Sql.of("webhooks", "use_webhook");
@@ -127,40 +130,59 @@ public final class PostgresWebhookStore implements WebhookStore {
           try (Query statement = DELETE.on(connection)) {
             statement.set("webhook_id", id);
             statement.set("room_id", room.value());
-            if (statement.update() == 0) {
-              return false;
+            Optional<String> name = statement.one(row -> row.getString(1));
+            if (name.isPresent()) {
+              new AuditLog(connection, by, now)
+                  .add(Action.WEBHOOK_ENDED, room.toString(), name.get());
             }
+            return name.isPresent();
           }
-          new AuditLog(connection, by, now).add(Action.WEBHOOK_ENDED, room.toString());
-          return true;
         });
   }
 
   @Override
   public Map<String, UserId> writers(long id) {
     return database.autocommit(
-        "find who writes by a webhook",
-        connection -> {
-          Map<String, UserId> writers = new HashMap<>();
-          try (Query statement = WRITERS.on(connection)) {
-            statement.set("webhook_id", id);
-            statement.all(row -> writers.put(row.getString(1), new UserId(row.getLong(2))));
-          }
-          return writers;
-        });
+        "list the accounts of a webhook", connection -> writers(connection, id));
+  }
+
+  private static Map<String, UserId> writers(Connection connection, long id) throws SQLException {
+    Map<String, UserId> writers = new HashMap<>();
+    try (Query statement = WRITERS.on(connection)) {
+      statement.set("webhook_id", id);
+      statement.all(row -> writers.put(row.getString(1), new UserId(row.getLong(2))));
+    }
+    return writers;
   }
 
   @Override
-  public UserId addWriter(long id, String name, UserId user) {
+  public Optional<UserId> addWriter(long id, NewUser account, int most) {
     return database.transact(
-        "have somebody write by a webhook",
+        "create an account for a webhook",
         connection -> {
+          try (Query statement = LOCK.on(connection)) {
+            statement.set("webhook_id", id);
+            if (statement.one(_ -> true).isEmpty()) {
+              return Optional.empty();
+            }
+          }
+          Map<String, UserId> writers = writers(connection, id);
+          UserId existing = writers.get(account.displayName());
+          if (existing != null || writers.size() >= most) {
+            return Optional.ofNullable(existing);
+          }
           try (Query statement = ADD_WRITER.on(connection)) {
             statement.set("webhook_id", id);
-            statement.set("name", name);
-            statement.set("user_id", user.value());
-            return statement.one(row -> new UserId(row.getLong(1))).orElse(user);
+            statement.set("user_id", account.userId().value());
+            statement.set("username", account.username());
+            statement.set("username_key", Rows.key(account.username()));
+            statement.set("name", account.displayName());
+            statement.set("display_key", Rows.key(account.displayName()));
+            statement.set("search_key", SearchKey.of(account.displayName(), account.username()));
+            statement.set("now", account.now());
+            statement.update();
           }
+          return Optional.of(account.userId());
         });
   }
 }
