@@ -221,7 +221,7 @@ final class Roles {
             new Invitations(ports.stores().invites(), ports.ids(), CLOCK),
             new People(ports.stores().people(), revocations, CLOCK),
             new ResetCodes(ports.stores().resets(), CLOCK),
-            new Webhooks(ports.stores().webhooks(), ports.stores().users(), ports.ids(), CLOCK),
+            new Webhooks(ports.stores().webhooks(), ports.ids(), CLOCK),
             bots(),
             programs,
             new Assistants(ports.stores().assistants(), ports.ids(), CLOCK),

@@ -4,7 +4,6 @@ import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
 import io.kodama.store.Program;
-import io.kodama.store.UserStore;
 import io.kodama.store.UserStore.NewUser;
 import io.kodama.store.WebhookStore;
 import io.kodama.store.WebhookStore.Webhook;
@@ -37,7 +36,7 @@ public final class Webhooks {
   private final InstantSource clock;
   private final Secrets secrets = new Secrets();
 
-  public Webhooks(WebhookStore store, UserStore users, LongSupplier ids, InstantSource clock) {
+  public Webhooks(WebhookStore store, LongSupplier ids, InstantSource clock) {
     this.store = store;
     this.ids = ids;
     this.clock = clock;

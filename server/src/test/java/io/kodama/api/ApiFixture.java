@@ -386,7 +386,7 @@ final class ApiFixture {
                 new Invitations(new PostgresInviteStore(database), ids, CLOCK),
                 new People(new PostgresPeopleStore(database), revocations, CLOCK),
                 new ResetCodes(new PostgresResetStore(database), CLOCK),
-                new Webhooks(new PostgresWebhookStore(database), users, ids, CLOCK),
+                new Webhooks(new PostgresWebhookStore(database), ids, CLOCK),
                 bots,
                 new Programs(new Reach(List.of(Network.parse("127.0.0.1"))), CLOCK),
                 new Assistants(new PostgresAssistantStore(database), ids, CLOCK),

@@ -209,6 +209,8 @@ class AuthorisationIT {
       DELETE  /webhooks/{webhook_id}     | 404 404 403 404 404 404
       GET     /listeners                 | 200 200 403 404 404 404
       POST    /listeners                 | 201 201 403 404 404 404
+      POST    /listeners/{listener_id}/confirm | 404 404 403 404 404 404
+      GET     /integrations              | 200 200 200 404 404 404
       DELETE  /listeners/{listener_id}   | 404 404 403 404 404 404
       GET     /listeners/{listener_id}/untold | 200 200 403 404 404 404
       POST    /listeners/{listener_id}/untold | 404 404 403 404 404 404
@@ -279,6 +281,8 @@ class AuthorisationIT {
       DELETE  /webhooks/{webhook_id}     | 404 404 403 404 404 404
       GET     /listeners                 | 404 404 403 404 404 404
       POST    /listeners                 | 404 404 403 404 404 404
+      POST    /listeners/{listener_id}/confirm | 404 404 403 404 404 404
+      GET     /integrations              | 404 404 200 404 404 404
       DELETE  /listeners/{listener_id}   | 404 404 403 404 404 404
       GET     /listeners/{listener_id}/untold | 404 404 403 404 404 404
       POST    /listeners/{listener_id}/untold | 404 404 403 404 404 404
