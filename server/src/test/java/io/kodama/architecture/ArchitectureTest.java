@@ -226,7 +226,7 @@ class ArchitectureTest {
           Map.entry("com.webauthn4j..", Set.of("auth.passkey")),
           Map.entry("com.eatthepath..", Set.of("auth")),
           Map.entry("org.springframework..", Set.of("auth")),
-          Map.entry("org.bouncycastle..", Set.of("auth")),
+          Map.entry("org.bouncycastle..", Set.of("auth", "tls")),
           Map.entry(
               "com.fasterxml.jackson..",
               Set.of(
