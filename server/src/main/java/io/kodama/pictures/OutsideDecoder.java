@@ -2,6 +2,7 @@ package io.kodama.pictures;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,6 +32,14 @@ final class OutsideDecoder {
   private static final List<String> BOUNDS =
       List.of("prlimit", "--as=2000000000", "--cpu=16", "--fsize=100000000", "--core=0");
 
+  /**
+   * The file that libheif writes for a single image, and for the first of several. Depth and gain
+   * maps, which version 1.12 writes too, have longer names.
+   */
+  private static final List<String> IMAGES = List.of("picture.jpg", "picture-1.jpg");
+
+  private static final int MAX_ERROR_BYTES = 500;
+
   private static final File NOTHING = new File("/dev/null");
 
   private final List<String> names;
@@ -48,7 +57,21 @@ final class OutsideDecoder {
     return text.startsWith("ftyp", 4) && BRANDS.contains(text.substring(8));
   }
 
-  /** Upright; empty where there is no program, or it can do nothing with the file. */
+  /** The program wrote no image. The message has its output, for the server's log. */
+  static final class RefusedException extends IOException {
+
+    private static final long serialVersionUID = 1L;
+
+    RefusedException(String message) {
+      super(message);
+    }
+  }
+
+  /**
+   * Returns the upright image, or nothing if no program is installed.
+   *
+   * @throws RefusedException if the program cannot decode the file
+   */
   Optional<Pixels> read(Path file) throws IOException {
     Optional<Path> program = names.stream().flatMap(OutsideDecoder::find).findFirst();
     if (program.isEmpty()) {
@@ -56,12 +79,15 @@ final class OutsideDecoder {
     }
     Path folder = Files.createTempDirectory("decoded");
     try {
-      run(program.get(), file, folder.resolve("picture.jpg"));
-      // Of several pictures in one file each has its own, numbered.
-      Optional<Path> first = list(folder).stream().min(Path::compareTo);
-      return first.isEmpty()
-          ? Optional.empty()
-          : StoredPicture.read(first.get(), Format.JPEG, Orientation.UPRIGHT);
+      Path errors = folder.resolve("errors.txt");
+      String outcome = run(program.get(), file, folder.resolve(IMAGES.getFirst()), errors);
+      Optional<Path> image = IMAGES.stream().map(folder::resolve).filter(Files::exists).findFirst();
+      if (image.isEmpty()) {
+        throw new RefusedException(
+            "%s %s: %s. Photos from iOS 18 and later need libheif 1.18 or newer."
+                .formatted(program.get(), outcome, beginning(errors)));
+      }
+      return StoredPicture.read(image.get(), Format.JPEG, Orientation.UPRIGHT);
     } finally {
       for (Path written : list(folder)) {
         Files.delete(written);
@@ -83,7 +109,17 @@ final class OutsideDecoder {
         .filter(Files::isExecutable);
   }
 
-  private static void run(Path program, Path picture, Path target) throws IOException {
+  /** As one line: the text may quote an uploaded file. */
+  private static String beginning(Path errors) throws IOException {
+    try (InputStream in = Files.newInputStream(errors)) {
+      String text = new String(in.readNBytes(MAX_ERROR_BYTES), StandardCharsets.UTF_8);
+      return text.isBlank() ? "no message" : text.replaceAll("\\p{Cc}+", " ").strip();
+    }
+  }
+
+  /** Returns how the program ended, in words. */
+  private static String run(Path program, Path picture, Path target, Path errors)
+      throws IOException {
     Process process =
         new ProcessBuilder(
                 Stream.concat(
@@ -92,12 +128,15 @@ final class OutsideDecoder {
                     .toList())
             .redirectInput(NOTHING)
             .redirectOutput(Redirect.DISCARD)
-            .redirectError(Redirect.DISCARD)
+            .redirectError(errors.toFile())
             .start();
     try {
-      process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+      return process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+          ? "exited with status " + process.exitValue()
+          : "timed out";
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+      return "was interrupted";
     } finally {
       process.destroyForcibly();
     }

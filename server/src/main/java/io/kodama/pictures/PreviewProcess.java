@@ -1,5 +1,6 @@
 package io.kodama.pictures;
 
+import io.kodama.pictures.OutsideDecoder.RefusedException;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -20,8 +21,8 @@ import javax.imageio.ImageIO;
  * A process of its own that makes smaller pictures of those that people send. Whatever unpacks to
  * more than it has memory for ends this process and nothing else. {@link Previews} starts it, and
  * tells it by its input which file to read and where to write: a path, a width and a path, until 0.
- * It answers with the width and height of what it read, 0 where that was nothing, then for each
- * target whether it is written, and ends with its input.
+ * It answers with a warning for the log, mostly empty, the width and height of what it read, 0
+ * where that was nothing, then for each target whether it is written, and ends with its input.
  */
 final class PreviewProcess {
 
@@ -59,7 +60,14 @@ final class PreviewProcess {
   }
 
   private void answer(DataInputStream in, DataOutputStream out) throws IOException {
-    Optional<Pixels> read = read(Path.of(in.readUTF()));
+    Optional<Pixels> read = Optional.empty();
+    String warning = "";
+    try {
+      read = read(Path.of(in.readUTF()));
+    } catch (RefusedException e) {
+      warning = String.valueOf(e.getMessage());
+    }
+    out.writeUTF(warning);
     out.writeInt(read.map(Pixels::width).orElse(0));
     out.writeInt(read.map(Pixels::height).orElse(0));
     for (int width = in.readInt(); width > 0; width = in.readInt()) {
@@ -83,7 +91,7 @@ final class PreviewProcess {
     }
   }
 
-  private Optional<Pixels> read(Path file) {
+  private Optional<Pixels> read(Path file) throws RefusedException {
     try {
       byte[] beginning = beginning(file);
       Optional<Format> format = Format.of(beginning);
@@ -94,6 +102,8 @@ final class PreviewProcess {
         return decoder.read(file);
       }
       return PdfPage.begins(beginning) ? PdfPage.read(file) : Optional.empty();
+    } catch (RefusedException e) {
+      throw e;
     } catch (IOException | RuntimeException | StackOverflowError e) {
       return Optional.empty(); // it cannot be read
     }

@@ -84,6 +84,10 @@ record PreviewWorker(Process process, Path folder) {
     out.writeInt(0);
     out.flush();
     DataInputStream in = new DataInputStream(process.getInputStream());
+    String warning = in.readUTF();
+    if (!warning.isEmpty()) {
+      LOG.warn("a HEIC or AVIF image gets no thumbnail: {}", warning);
+    }
     PictureSize size = new PictureSize(in.readInt(), in.readInt());
     boolean all = true;
     for (int i = 0; i < targets.size(); i++) {

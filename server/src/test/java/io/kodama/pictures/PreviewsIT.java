@@ -5,6 +5,9 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import java.awt.Color;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -32,6 +35,9 @@ import org.apache.pdfbox.pdmodel.graphics.form.PDFormXObject;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** With the process that makes them. */
 class PreviewsIT {
@@ -186,5 +192,48 @@ class PreviewsIT {
     Path broken = program("broken", "exit 1");
     previews = new Previews(List.of(broken.toString()), PATIENCE);
     assertThat(make(photograph)).isEmpty();
+  }
+
+  /** The names are those of libheif 1.12. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", "-1"})
+  void shouldPreferThePhotoToItsDepthAndGainMaps(String number) throws IOException {
+    Path photo = folder.resolve("photo");
+    Path map = folder.resolve("map");
+    ImageIO.write(new BufferedImage(600, 900, BufferedImage.TYPE_INT_RGB), "jpeg", photo.toFile());
+    ImageIO.write(new BufferedImage(60, 90, BufferedImage.TYPE_INT_RGB), "jpeg", map.toFile());
+    Path decoder =
+        program(
+            "decoder",
+            "stem=${2%%.jpg}%s; cp '%s' \"$stem.jpg\"; for map in depth urn:com:apple:photo:2020:aux:hdrgainmap; do cp '%s' \"$stem-$map.jpg\"; done"
+                .formatted(number, photo, map));
+    previews = new Previews(List.of(decoder.toString()), PATIENCE);
+
+    assertThat(make(Files.writeString(folder.resolve("heic"), "\0\0\0\030ftypheic")))
+        .contains(new PictureSize(600, 900));
+  }
+
+  @Test
+  void shouldLogWhyTheDecoderRefusedAPhoto() throws IOException {
+    Path decoder = program("decoder", "printf 'Too many auxiliary\\nimage references' >&2; exit 1");
+    previews = new Previews(List.of(decoder.toString()), PATIENCE);
+    Logger logger = (Logger) LoggerFactory.getLogger(PreviewWorker.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    logger.addAppender(log);
+    try {
+      assertThat(make(Files.writeString(folder.resolve("heic"), "\0\0\0\030ftypheic"))).isEmpty();
+    } finally {
+      logger.detachAppender(log);
+    }
+
+    assertThat(log.list)
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .anySatisfy(
+            line ->
+                assertThat(line)
+                    .contains(
+                        decoder + " exited with status 1: Too many auxiliary image references")
+                    .contains("libheif 1.18"));
   }
 }
