@@ -29,12 +29,15 @@ final class PostgresProcess {
   private static final Duration POLL = Duration.ofMillis(5);
   private static final long LONGEST_LOG = 16L << 20;
 
-  private static final String GUARD =
+  /** macOS has no setsid command, but it has Perl. */
+  static final String GUARD =
       """
       trap '' INT TERM HUP
       exec 3<&0
       if command -v setsid >/dev/null 2>&1
       then setsid "$@" </dev/null 3<&- &
+      elif command -v perl >/dev/null 2>&1
+      then PERL_BADLANG=0 perl -MPOSIX=setsid -e 'setsid; exec @ARGV or die $!' -- "$@" </dev/null 3<&- &
       else "$@" </dev/null 3<&- &
       fi
       pid=$!
@@ -66,7 +69,7 @@ final class PostgresProcess {
     List<String> command = new ArrayList<>(List.of("sh", "-c", GUARD, "kodama-postgres"));
     command.addAll(unprivileged);
     command.addAll(List.of(bin.resolve("postgres").toString(), "-D", data.toString()));
-    for (String setting : settings(port)) {
+    for (String setting : settings(port, System.getProperty("os.name", ""))) {
       command.addAll(List.of("-c", setting));
     }
     PostgresProcess started =
@@ -80,22 +83,29 @@ final class PostgresProcess {
   }
 
   /** Durable whatever happens, and modest: it shares a laptop. */
-  private static List<String> settings(int port) {
-    return List.of(
-        "listen_addresses=127.0.0.1",
-        "port=" + port,
-        "unix_socket_directories=",
-        "fsync=on",
-        "full_page_writes=on",
-        "synchronous_commit=on",
-        "max_connections=100",
-        "shared_buffers=128MB",
-        "wal_compression=on",
-        "max_wal_size=2GB",
-        "jit=off",
-        "timezone=UTC",
-        "log_timezone=UTC",
-        "log_checkpoints=off");
+  static List<String> settings(int port, String system) {
+    List<String> settings =
+        new ArrayList<>(
+            List.of(
+                "listen_addresses=127.0.0.1",
+                "port=" + port,
+                "unix_socket_directories=",
+                "fsync=on",
+                "full_page_writes=on",
+                "synchronous_commit=on",
+                "max_connections=100",
+                "shared_buffers=128MB",
+                "wal_compression=on",
+                "max_wal_size=2GB",
+                "jit=off",
+                "timezone=UTC",
+                "log_timezone=UTC",
+                "log_checkpoints=off"));
+    if (system.startsWith("Mac")) {
+      // No other method flushes the drive's write cache on macOS.
+      settings.add("wal_sync_method=fsync_writethrough");
+    }
+    return settings;
   }
 
   /** What the server writes as the eighth line of its pid file when it takes connections. */
