@@ -106,7 +106,7 @@ final class InviteCommand implements Runnable {
                       new StartFailure(
                           "%s has %d invitations: end some first"
                               .formatted(name, InviteStore.MOST)));
-      out.println(address(config.http()) + "/invite/" + made.code());
+      out.println(link(config, "/invite/" + made.code()));
       return 0;
     }
 

@@ -2,7 +2,6 @@ package io.kodama.command;
 
 import io.kodama.app.Installation;
 import io.kodama.config.Config;
-import io.kodama.config.HttpConfig;
 import io.kodama.runtime.StartFailure;
 import java.io.PrintWriter;
 import java.util.Objects;
@@ -50,11 +49,15 @@ abstract class OnInstallation implements Callable<Integer> {
   }
 
   /**
-   * Where people reach the server. Without http.public-url a browser on this machine is the best
-   * guess.
+   * Returns a link to a page of the web app. Warns on standard error if other machines may be
+   * unable to open it.
    */
-  static String address(HttpConfig http) {
-    String scheme = http.tls().isPresent() ? "https" : "http";
-    return http.publicUrl().orElse("%s://localhost:%d".formatted(scheme, http.port()));
+  final String link(Config config, String path) {
+    if (CommandLinks.publicAddress(config.http()).isEmpty()) {
+      tell(
+          "warning: http.public-url is not set, so this link may work only on this machine. Set it"
+              + " to the address that users open, or replace the beginning of the link.");
+    }
+    return CommandLinks.address(config.http()) + path;
   }
 }

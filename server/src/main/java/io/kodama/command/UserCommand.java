@@ -41,10 +41,10 @@ final class UserCommand implements Runnable {
         Objects.requireNonNull(spec).commandLine(), "Say what to do: create or reset.");
   }
 
-  private static String newPassword(Stores stores, Config config, User user) throws StartFailure {
+  private static String resetPath(Stores stores, User user) throws StartFailure {
     return new ResetCodes(stores.resets(), CLOCK)
         .make(user.userId(), Actor.OPERATOR)
-        .map(made -> OnInstallation.address(config.http()) + "/reset/" + made.code())
+        .map(made -> "/reset/" + made.code())
         .orElseThrow(() -> new StartFailure("the user was removed at this moment"));
   }
 
@@ -93,7 +93,7 @@ final class UserCommand implements Runnable {
       return switch (enrolment.make(name, displayName, password, admin, Actor.OPERATOR)) {
         case Outcome.Made(User user) -> {
           if (password == null) {
-            out.println(newPassword(stores, config, user));
+            out.println(link(config, resetPath(stores, user)));
           }
           yield 0;
         }
@@ -146,7 +146,7 @@ final class UserCommand implements Runnable {
       if (secondStep) {
         installation.stores().secondSteps().turnOff(user.userId(), Actor.OPERATOR, CLOCK.instant());
       }
-      out.println(newPassword(installation.stores(), config, user));
+      out.println(link(config, resetPath(installation.stores(), user)));
       return 0;
     }
   }

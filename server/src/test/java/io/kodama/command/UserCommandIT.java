@@ -42,6 +42,7 @@ class UserCommandIT {
   private static String code(String page, Result result) {
     String link = ADDRESS + "/" + page + "/";
     assertThat(result.out()).as(result.err()).startsWith(link).hasLineCount(1);
+    assertThat(result.err()).contains("http.public-url is not set");
     return result.out().strip().substring(link.length());
   }
 
@@ -68,6 +69,10 @@ class UserCommandIT {
           .returns("Everyone", room -> room.name());
       code("invite", kodama("invite", "create", "boss", "--channel=Everyone", "--uses=1"));
       assertThat(kodama("invite", "create", "ann", "--channel=Everyone").status()).isEqualTo(1);
+
+      Result link = kodama("user", "reset", "ann", "--http.public-url=https://chat.example.com");
+      assertThat(link.out()).startsWith("https://chat.example.com/reset/");
+      assertThat(link.err()).isEmpty();
 
       sayWhatIsWrong();
 
