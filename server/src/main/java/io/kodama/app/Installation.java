@@ -95,6 +95,11 @@ public final class Installation implements AutoCloseable {
     if (isInstallation(dataFolder)) {
       return;
     }
+    if (Files.isDirectory(dataFolder) && !Files.isExecutable(dataFolder)) {
+      throw new StartFailure(
+          "the user %s has no permission to open %s: run the command with sudo"
+              .formatted(System.getProperty("user.name"), dataFolder));
+    }
     Path demo = dataFolder.resolve(DemoSettings.FOLDER);
     throw new StartFailure(
         "there is no Kodama data in %s; name the server's folder with --data or KODAMA_DATA_DIR%s"

@@ -3,6 +3,7 @@ package io.kodama.backup;
 import io.kodama.config.Composition;
 import io.kodama.config.Config;
 import io.kodama.runtime.StartFailure;
+import io.kodama.runtime.WritableDirectory;
 import io.kodama.store.postgres.LiveCopy;
 import io.kodama.store.postgres.RunningPostgres;
 import java.io.BufferedOutputStream;
@@ -77,8 +78,15 @@ public final class Backup {
           unfinished, whole, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
       return bytes;
     } catch (IOException e) {
+      Path directory = whole.resolveSibling("");
+      String reason =
+          WritableDirectory.problem(directory)
+              .orElse(
+                  Files.exists(directory)
+                      ? StartFailure.root(e)
+                      : "the directory does not exist. Create it first.");
       throw new StartFailure(
-          "the backup could not be written to %s (%s)".formatted(whole, StartFailure.root(e)), e);
+          "the backup could not be written to %s: %s".formatted(whole, reason), e);
     } finally {
       remove(unfinished);
     }
@@ -88,7 +96,10 @@ public final class Backup {
     try {
       Files.deleteIfExists(unfinished);
     } catch (IOException e) {
-      LOG.warn("{} is left over: {}", unfinished, e.toString());
+      // On a read-only file system, deleting fails even though nothing was written.
+      if (Files.exists(unfinished)) {
+        LOG.warn("{} is left over: {}", unfinished, e.toString());
+      }
     }
   }
 

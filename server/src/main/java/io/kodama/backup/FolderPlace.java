@@ -1,5 +1,6 @@
 package io.kodama.backup;
 
+import io.kodama.runtime.WritableDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,10 +8,16 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A folder, best on another disk. What others put there is left alone. */
 record FolderPlace(Path folder) implements BackupPlace {
+
+  @Override
+  public Optional<String> problem() {
+    return WritableDirectory.problem(folder).map(problem -> "backup.dir: " + problem);
+  }
 
   @Override
   public Path draft(String name) throws IOException {

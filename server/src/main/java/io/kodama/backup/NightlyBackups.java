@@ -74,8 +74,15 @@ public final class NightlyBackups implements AutoCloseable {
         new NightlyBackups(config, place, InstantSource.system(), ZoneId.systemDefault()));
   }
 
+  /** Warns at once if backups cannot be written. The first one begins after a minute. */
   public void start() {
+    // A network disk may not respond, which must not delay the server's start.
+    Thread.ofPlatform().name("backup-check").daemon().start(this::warnOfProblem);
     looking.startLater();
+  }
+
+  void warnOfProblem() {
+    place.problem().ifPresent(problem -> LOG.warn("nightly backups will fail: {}", problem));
   }
 
   /** When those were made that are there now. Blocks. */
@@ -111,7 +118,12 @@ public final class NightlyBackups implements AutoCloseable {
     } catch (StartFailure | IOException | RuntimeException e) {
       if (!isClosed) {
         notBefore = clock.instant().plus(AFTER_FAILURE);
-        LOG.error("the backup failed and is tried again in an hour: {}", e.getMessage());
+        LOG.error(
+            "the backup failed and is tried again in an hour: {}",
+            place
+                .problem()
+                .orElseGet(
+                    () -> e instanceof StartFailure ? e.getMessage() : StartFailure.root(e)));
       }
     }
   }
@@ -136,7 +148,7 @@ public final class NightlyBackups implements AutoCloseable {
       long messages = RestoreCheck.run(draft, trial);
       place.keep(draft, name);
       LOG.info(
-          "{} has everything, {} MB before they were packed; it was brought back as a trial, with {} messages",
+          "wrote the backup {} ({} MB before compression, {} messages), verified by a test restore",
           name,
           bytes / 1_000_000,
           messages);

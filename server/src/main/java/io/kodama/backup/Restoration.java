@@ -5,6 +5,7 @@ import io.kodama.config.Config;
 import io.kodama.runtime.FileOwner;
 import io.kodama.runtime.FileTree;
 import io.kodama.runtime.StartFailure;
+import io.kodama.runtime.SystemdService;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -50,8 +51,12 @@ public final class Restoration {
     Path data = config.dataDir().toAbsolutePath().normalize();
     if (Files.exists(data.resolve(DATABASE))) {
       throw new StartFailure(
-          "there is a server's data in %s already: name another folder with --data, or move it away"
-              .formatted(data));
+          "%s already contains a server's data. Stop the server%s and move that directory away, or restore to another one with --data."
+              .formatted(
+                  data,
+                  SystemdService.ofPackage()
+                      .map(service -> " (sudo systemctl stop " + service + ")")
+                      .orElse("")));
     }
     new Restoration(data, config.auth().keyFile(), config.filesDir().orElse(null)).run(file);
   }

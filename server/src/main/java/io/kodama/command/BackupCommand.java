@@ -25,7 +25,9 @@ final class BackupCommand extends OnInstallation {
   @Override
   int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
     long bytes = Backup.write(config, file);
-    out.printf("%s holds everything: %,d MB before they were packed.%n", file, bytes / 1_000_000);
+    out.printf(
+        "Wrote %s (%,d MB before compression). It does not include the configuration.%n",
+        file, bytes / 1_000_000);
     return 0;
   }
 }

@@ -1,15 +1,22 @@
 package io.kodama.command;
 
 import io.kodama.app.NamedFiles;
+import io.kodama.config.Composition;
 import io.kodama.config.Config;
 import io.kodama.config.ConfigException;
 import io.kodama.config.ConfigSources;
+import io.kodama.runtime.ServiceSandbox;
+import io.kodama.runtime.SystemdService;
+import io.kodama.runtime.WritableDirectory;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +45,7 @@ final class CheckConfigCommand implements Callable<Integer> {
       List<String> warnings = new ArrayList<>();
       Config config = sources.load(read -> problemsOfFiles(read, warnings));
       warnings.addAll(sources.warnings());
+      warnings.addAll(unwritableDirectories(config));
       warnings.forEach(warning -> out.println("warning: " + warning));
       String verdict = warnings.isEmpty() ? "is good" : "can be used, with these warnings";
       out.printf("%s %s: %s%n", path, verdict, summary(config));
@@ -53,6 +61,28 @@ final class CheckConfigCommand implements Callable<Integer> {
     NamedFiles files = new NamedFiles(config, InstantSource.system());
     warnings.addAll(files.warnings());
     return files.problems();
+  }
+
+  /** In the Debian package, the service's user and sandbox decide, not this command's. */
+  private static List<String> unwritableDirectories(Config config) {
+    Optional<ServiceSandbox> service = SystemdService.ofPackage().flatMap(ServiceSandbox::of);
+    Map<Path, String> settings = new LinkedHashMap<>();
+    if (config.backup().at().isPresent() && config.backup().s3().isEmpty()) {
+      settings.put(config.backup().dir(), "backup.dir");
+    }
+    if (service.isPresent() && config.composition() == Composition.EMBEDDED) {
+      config.filesDir().ifPresent(files -> settings.put(files, "files.dir"));
+      settings.keySet().removeIf(directory -> directory.startsWith(config.dataDir()));
+      settings.put(config.dataDir(), "data.dir");
+    }
+    List<String> warnings = new ArrayList<>();
+    settings.forEach(
+        (directory, setting) ->
+            service
+                .map(sandbox -> sandbox.problems(directory))
+                .orElseGet(() -> WritableDirectory.problem(directory).stream().toList())
+                .forEach(problem -> warnings.add(setting + ": " + problem)));
+    return warnings;
   }
 
   private static String summary(Config config) {

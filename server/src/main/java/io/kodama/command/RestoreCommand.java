@@ -4,6 +4,7 @@ import io.kodama.app.Installation;
 import io.kodama.backup.Restoration;
 import io.kodama.config.Config;
 import io.kodama.runtime.StartFailure;
+import io.kodama.runtime.SystemdService;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** Brings back what backup wrote, and opens its database to see that it is whole. */
@@ -38,10 +40,20 @@ final class RestoreCommand implements Callable<Integer> {
     Restoration.unpack(config, file);
     try (Installation installation = Installation.open(config)) {
       out.printf(
-          "%s has all of it, %,d messages among it. Start the server there.%n",
-          config.dataDir(), installation.stores().rooms().totals().messages());
+          "Restored %,d messages to %s. %s%n",
+          installation.stores().rooms().totals().messages(),
+          config.dataDir(),
+          nextStep(line.getParseResult(), config));
     }
     out.flush();
     return 0;
+  }
+
+  private static String nextStep(ParseResult parsed, Config config) {
+    boolean isElsewhere = parsed.hasMatchedOption("--data") || parsed.hasMatchedOption("--config");
+    return SystemdService.ofPackage()
+        .filter(_ -> !isElsewhere)
+        .map(service -> "Start the server: sudo systemctl start " + service)
+        .orElse("Start the server with --data " + config.dataDir());
   }
 }

@@ -9,6 +9,7 @@ import io.kodama.demo.DemoScript;
 import io.kodama.demo.DemoSettings;
 import io.kodama.runtime.CarrierThreads;
 import io.kodama.runtime.StartFailure;
+import io.kodama.runtime.SystemdService;
 import io.kodama.runtime.Version;
 import io.kodama.store.UserStore.User;
 import java.util.List;
@@ -107,7 +108,14 @@ final class RunCommand implements Callable<Integer> {
     if (!demoUsers.isEmpty()) {
       announceDemo(config, demoUsers);
     }
-    Logging.ANNOUNCEMENTS.info("Stop it with Ctrl-C");
+    if (SystemdService.isThisProcess()) {
+      Logging.ANNOUNCEMENTS.info(
+          CommandLinks.publicAddress(config.http())
+              .map(address -> "Users open it at " + address)
+              .orElse("Set http.public-url to the address that users open from other machines"));
+    } else {
+      Logging.ANNOUNCEMENTS.info("Stop it with Ctrl-C");
+    }
   }
 
   private static void announceDemo(Config config, List<User> users) {

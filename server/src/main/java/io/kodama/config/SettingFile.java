@@ -45,7 +45,7 @@ public final class SettingFile {
         closed = folder;
       }
     }
-    return "%s cannot be read: the user %s has no permission for %s%s; change its owner or mode"
+    return "%s cannot be read: the user %s has no permission for %s%s; use sudo, or for a service give its user read access"
         .formatted(
             file,
             System.getProperty("user.name"),

@@ -1,5 +1,7 @@
 package io.kodama.runtime;
 
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +51,15 @@ public final class StartFailure extends Exception {
     while (root.getCause() != null) {
       root = root.getCause();
     }
-    String message = root.getMessage();
+    String message =
+        switch (root) {
+          // The messages of these two are only a path.
+          case AccessDeniedException e when e.getReason() == null ->
+              e.getMessage() + ": permission denied";
+          case NoSuchFileException e when e.getReason() == null ->
+              e.getMessage() + ": no such file or directory";
+          default -> root.getMessage();
+        };
     return message == null || message.isBlank()
         ? root.getClass().getSimpleName()
         : message.strip().lines().findFirst().orElse("").strip();

@@ -96,6 +96,10 @@ class BackupCommandIT {
       Result backup = kodama(data, "backup", file.toString());
 
       assertThat(backup.status()).as(backup.err()).isZero();
+      assertThat(kodama(data, "backup", folder.resolve("none/x").toString()).err())
+          .contains("the directory does not exist");
+      assertThat(kodama(data, "backup", file.resolve("x").toString()).err())
+          .contains(file + " is a file");
       writer.interrupt();
       writer.join();
     }

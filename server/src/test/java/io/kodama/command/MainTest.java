@@ -113,6 +113,16 @@ class MainTest {
     assertThat(out.toString()).contains("cannot be used", "http.prot: there is no such setting");
   }
 
+  @Test
+  void shouldWarnOfABackupDirectoryThatCannotBeWritten(@TempDir Path folder) throws IOException {
+    Path file = folder.resolve("kodama.yaml");
+    Files.writeString(file, "backup:\n  at: \"03:30\"\n  dir: %s/backups\n".formatted(file));
+
+    assertThat(execute("check-config", file.toString())).isZero();
+
+    assertThat(out.toString()).startsWith("warning: backup.dir: " + file + " is a file");
+  }
+
   private int execute(String... arguments) {
     CommandLine line = Main.commandLine();
     line.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));

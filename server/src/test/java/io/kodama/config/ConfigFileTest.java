@@ -210,7 +210,7 @@ class ConfigFileTest {
 
     assertThat(SettingFile.why(file, new AccessDeniedException(file.toString())))
         .isEqualTo(
-            "%s cannot be read: the user %s has no permission for it, which belongs to %s; change its owner or mode"
+            "%s cannot be read: the user %s has no permission for it, which belongs to %s; use sudo, or for a service give its user read access"
                 .formatted(file, user, Files.getOwner(file).getName()));
   }
 
