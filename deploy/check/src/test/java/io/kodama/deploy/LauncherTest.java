@@ -12,14 +12,19 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The script {@code kodama} as a service starts it: in a checkout that was built, with next to no
- * environment. A script that prints how it was called stands for Java.
+ * environment. A script that prints how it was called stands for Java. {@code -Dbash=FILE} runs it
+ * with another bash, such as the 3.2 of macOS.
  */
 class LauncherTest {
 
@@ -27,12 +32,14 @@ class LauncherTest {
 
   @TempDir private Path folder;
 
+  private Path launcher = Path.of("");
+
   private record Run(int status, String out, String err) {}
 
   @BeforeEach
   void build() throws IOException {
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
-    Files.copy(Source.ROOT.resolve("kodama"), folder.resolve("kodama"));
+    launcher = Files.copy(Source.ROOT.resolve("kodama"), folder.resolve("kodama"));
     for (String source : List.of("pom.xml", "server/pom.xml", "docs/openapi.yaml")) {
       file(source, "", BUILT.minusSeconds(60));
     }
@@ -113,6 +120,81 @@ class LauncherTest {
     assertThat(run.out()).contains("programs that are not here yet: redis-server");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"--version", "run --help", "import x", "user create ann"})
+  void shouldRunCommandsBeforeAClassArchiveExists(String line) throws Exception {
+    Run run = run(List.of(), line.split(" "));
+
+    assertThat(run.err()).isEmpty();
+    assertThat(run.out()).endsWith("kodama.jar " + line + "\n");
+  }
+
+  @Test
+  void shouldDeclareNoEmptyArrayWhichBash3TakesForUnset() {
+    assertThat(Source.read(Source.ROOT.resolve("kodama"))).doesNotContain("=()");
+  }
+
+  @Test
+  void shouldNotTakeTheJavaStubsOfMacOsForAJdk() throws Exception {
+    String stub = "#!/bin/sh\necho 'openjdk version \"25.0.1\" from the stub'\n";
+    program("usr/bin/java", stub);
+    program("usr/bin/javac", stub);
+    Path installed =
+        Files.createDirectories(folder.resolve("Library/Java/JavaVirtualMachines/25/Contents"));
+    Files.move(folder.resolve("java"), installed.resolve("Home"));
+
+    Run run =
+        run(
+            List.of("env", "HOME=" + folder, "PATH=" + folder + "/usr/bin:/usr/bin:/bin"),
+            "--version");
+
+    // Which JDK it finds instead depends on the machine.
+    assertThat(run.out() + run.err()).doesNotContain("from the stub", "needs a JDK");
+  }
+
+  @Test
+  void shouldFindTheCheckoutThroughRelativeLinks() throws Exception {
+    Path bin = Files.createDirectories(folder.resolve("elsewhere/bin"));
+    Files.createSymbolicLink(bin.resolveSibling("first"), Path.of("../kodama"));
+    launcher = Files.createSymbolicLink(bin.resolve("second"), Path.of("../first"));
+
+    assertThat(run(List.of(), "run").out()).endsWith(folder + "/server/target/kodama.jar run\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "v18.20.8, false", "v20.18.3, false", "v20.19.0, true", "v21.7.3, false",
+    "v22.11.0, false", "v22.12.0, true", "v24.0.0, true", "'', false"
+  })
+  void shouldBuildTheWebAppOnlyWithANodeThatViteSupports(String version, boolean isSupported)
+      throws Exception {
+    Files.delete(folder.resolve("web/app/dist/index.html"));
+    Files.createDirectories(folder.resolve("web/node_modules"));
+    program("path/node", "#!/bin/sh\necho " + version + "\n");
+    program("path/npm", "#!/bin/sh\n");
+
+    Run run = run(List.of("env", "PATH=" + folder + "/path:/usr/bin:/bin"), "run");
+
+    assertThat(run.status()).as(run.err()).isZero();
+    assertThat(run.err()).contains(isSupported ? "Building the web page" : "Node 20.19+ or 22.12+");
+  }
+
+  @Test
+  void shouldShowTheHelpOfBackupAndRefuseWhatNeedsLinuxOnMacOs() throws Exception {
+    program("deploy/postgres/backup", Source.read(Source.DEPLOY.resolve("postgres/backup")));
+    List<String> mac = List.of("env", "OSTYPE=darwin24");
+
+    assertThat(run(mac, "backup").out()).contains("./kodama backup FILE");
+    assertThat(run(mac, "backup", "take", "x").err()).contains("need Linux");
+    assertThat(run(mac, "package").err()).contains("are for Linux");
+    assertThat(run(mac, "run").out()).contains(" LC_ALL=en_US.UTF-8 ");
+  }
+
+  private void program(String name, String script) throws IOException {
+    Files.setPosixFilePermissions(
+        file(name, script, BUILT), PosixFilePermissions.fromString("rwxr-xr-x"));
+  }
+
   /** Root may write everywhere. */
   private static List<String> nobody() {
     return "root".equals(System.getProperty("user.name"))
@@ -123,8 +205,9 @@ class LauncherTest {
   private Run run(List<String> as, String... arguments) throws Exception {
     List<String> command = new ArrayList<>(as);
     command.addAll(List.of("env", "-i", "JAVA_HOME=" + folder.resolve("java")));
-    as.stream().filter(word -> word.startsWith("PATH=")).forEach(command::add);
-    command.add(folder.resolve("kodama").toString());
+    as.stream().filter(word -> word.matches("[A-Z]+=.*")).forEach(command::add);
+    Optional.ofNullable(System.getProperty("bash")).ifPresent(command::add);
+    command.add(launcher.toString());
     command.addAll(List.of(arguments));
     Path err = Files.createTempFile(folder, "err", ".txt");
     Process process = new ProcessBuilder(command).redirectError(err.toFile()).start();
