@@ -78,6 +78,21 @@ info:
     Pages of other origins may call the API from a browser (CORS), all of them by default; `http.allowed-origins` in
     `docs/configuration.md` narrows it, for the WebSocket too. The token goes into `Authorization`; there are no cookies.
 
+    ## Permissions
+
+    Each operation declares its permission in `x-permission`. Users have all rights; API keys and bots have those that they were
+    created with. A missing right is 403.
+
+    | `x-permission` | callers | rights of an API key or a bot |
+    |---|---|---|
+    | `public` | anyone; the request may need its own link, ticket or secret | none |
+    | `read`, `write` | users and bots, and API keys that act for one with `Kodama-User` | the right of that name |
+    | `user_read`, `user_write` | the same without bots | `read`, `write` |
+    | `user_read_write` | the same without bots; creates something that can read messages later | `read` and `write` |
+    | `admin_read`, `admin_manage` | server administrators and API keys | `read`, `manage` |
+
+    `manage` includes issuing tokens and exporting all rooms, so it gives access to everything. MCP tokens work only at `POST /mcp`.
+
     ## Who may do what in a room
 
     Whoever is not a member of a room does not learn that it exists: every call about it is 404. A channel is public:
@@ -103,7 +118,10 @@ info:
     (an IPv4 address, or the first 64 bits of an IPv6 address) and for each user name, by default to 10 a minute with a
     burst of 20. Devices and networks that the user has signed in on and from before have an allowance of their own,
     and a few tries are left from anywhere else, so that strangers cannot lock anybody out. Rooms made by one user are limited to 200 a day, messages sent over HTTP by one user to 100 a second with a burst
-    of 500, and so are changes of messages and what is saved. An API key is not held to the limits by network. Past 256 calls in work at once, the next is 503 at once.
+    of 500, and so are changes of messages and what is saved. An API key is not held to the limits by network. While 256 requests are in progress, the next is rejected with 503.
+
+    One user can have at most 192 requests, 100 file uploads, 4 image uploads for profiles and emoji, 100 downloads of files that the server
+    relays from S3, and 2 exports or archives in progress on a server; more are rejected with 429. Administrators' exports have separate capacity.
 
     ## What is consistent with what
 
@@ -142,6 +160,7 @@ paths:
   /server:
     get:
       operationId: getServer
+      x-permission: public
       tags: [accounts]
       summary: How to come in
       description: |
@@ -159,6 +178,7 @@ paths:
         "503": {$ref: "#/components/responses/Busy"}
     post:
       operationId: setUpServer
+      x-permission: public
       tags: [accounts]
       summary: Set a new server up
       description: |
@@ -193,6 +213,7 @@ paths:
   /auth/register:
     post:
       operationId: register
+      x-permission: public
       tags: [accounts]
       summary: Sign up
       description: |
@@ -237,6 +258,7 @@ paths:
   /auth/login:
     post:
       operationId: login
+      x-permission: public
       tags: [accounts]
       summary: Sign in
       description: |
@@ -270,6 +292,7 @@ paths:
   /auth/reset:
     post:
       operationId: resetPassword
+      x-permission: public
       tags: [accounts]
       summary: Choose a new password by a code
       description: |
@@ -303,6 +326,7 @@ paths:
   /auth/forgotten:
     post:
       operationId: askForReset
+      x-permission: public
       tags: [accounts]
       summary: Have a link for a new password sent
       description: |
@@ -331,6 +355,7 @@ paths:
   /auth/register/letter:
     post:
       operationId: askToJoin
+      x-permission: public
       tags: [accounts]
       summary: Have a link sent that opens an account
       description: |
@@ -359,6 +384,7 @@ paths:
   /auth/refresh:
     post:
       operationId: refresh
+      x-permission: public
       tags: [accounts]
       summary: Exchange a refresh token
       description: |
@@ -392,6 +418,7 @@ paths:
   /auth/logout:
     post:
       operationId: logout
+      x-permission: user_write
       tags: [accounts]
       summary: Sign out
       description: |
@@ -412,11 +439,13 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /auth/sign-ins:
     get:
       operationId: listSignIns
+      x-permission: user_read
       tags: [accounts]
       summary: Where the caller is signed in
       description: The sign-ins that last, at most 200, the one used last first.
@@ -436,20 +465,23 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: endOtherSignIns
+      x-permission: user_write
       tags: [accounts]
       summary: Sign out everywhere else
       description: |
-        Ends all sign-ins of the caller but the one that the access token came of: no token of theirs is good any more,
-        and their live connections are closed, within about a second.
+        Revokes all of the caller's sessions, tokens, links and invitations, except the session or token of this request.
+        Their WebSocket connections are closed within about a second.
       responses:
         "204": {description: Done.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /auth/sign-ins/{sign_in_id}:
@@ -460,6 +492,7 @@ paths:
         schema: {type: string, example: "18236051738800"}
     delete:
       operationId: endSignIn
+      x-permission: user_write
       tags: [accounts]
       summary: End one of the caller's sign-ins
       description: As `DELETE /auth/sign-ins` does. It may be the caller's own.
@@ -469,11 +502,13 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /auth/passkeys/options:
     post:
       operationId: getPasskeyOptions
+      x-permission: public
       tags: [accounts]
       summary: Begin to sign in with a passkey
       description: |
@@ -494,6 +529,7 @@ paths:
   /auth/passkeys/sign-in:
     post:
       operationId: signInByPasskey
+      x-permission: public
       tags: [accounts]
       summary: Sign in with a passkey
       description: |
@@ -526,6 +562,7 @@ paths:
   /auth/passkeys:
     get:
       operationId: listPasskeys
+      x-permission: user_read
       tags: [accounts]
       summary: The caller's passkeys
       description: |
@@ -539,10 +576,12 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     post:
       operationId: addPasskey
+      x-permission: user_write
       tags: [accounts]
       summary: Keep a new passkey
       description: |
@@ -562,11 +601,13 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /auth/passkeys/new:
     post:
       operationId: preparePasskey
+      x-permission: user_write
       tags: [accounts]
       summary: Begin to make a passkey
       description: |
@@ -597,6 +638,7 @@ paths:
   /auth/passkeys/account/new:
     post:
       operationId: preparePasskeyAccount
+      x-permission: public
       tags: [accounts]
       summary: Begin to sign up with a passkey
       description: |
@@ -628,6 +670,7 @@ paths:
   /auth/passkeys/account:
     post:
       operationId: registerByPasskey
+      x-permission: public
       tags: [accounts]
       summary: Sign up with a passkey
       description: |
@@ -665,6 +708,7 @@ paths:
         schema: {type: string, example: "18236051738800"}
     delete:
       operationId: removePasskey
+      x-permission: user_write
       tags: [accounts]
       summary: Have a passkey open the account no more
       description: |
@@ -676,11 +720,13 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         "409": {$ref: "#/components/responses/OnlyWayIn"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /auth/second-step/sign-in:
     post:
       operationId: signInBySecondStep
+      x-permission: public
       tags: [accounts]
       summary: Go on with a code after the password
       description: |
@@ -714,6 +760,7 @@ paths:
   /auth/second-step:
     get:
       operationId: getSecondStep
+      x-permission: user_read
       tags: [accounts]
       summary: Whether the caller is asked for a code after the password
       responses:
@@ -725,10 +772,12 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     post:
       operationId: prepareSecondStep
+      x-permission: user_write
       tags: [accounts]
       summary: Begin to set up an authenticator app
       description: |
@@ -757,6 +806,7 @@ paths:
         "503": {$ref: "#/components/responses/Busy"}
     put:
       operationId: turnSecondStepOn
+      x-permission: user_write
       tags: [accounts]
       summary: Ask for a code after the password from now on
       description: |
@@ -787,6 +837,7 @@ paths:
   /auth/second-step/end:
     post:
       operationId: turnSecondStepOff
+      x-permission: user_write
       tags: [accounts]
       summary: Ask for the password alone again
       requestBody:
@@ -810,6 +861,7 @@ paths:
   /auth/providers:
     get:
       operationId: listProviders
+      x-permission: public
       tags: [accounts]
       summary: Where people can sign in besides here
       description: |
@@ -832,6 +884,7 @@ paths:
         schema: {type: string, example: company}
     post:
       operationId: leaveForProvider
+      x-permission: public
       tags: [accounts]
       summary: Go to sign in at a provider
       description: |
@@ -858,6 +911,7 @@ paths:
         schema: {type: string, example: company}
     post:
       operationId: returnFromProvider
+      x-permission: public
       tags: [accounts]
       summary: Come back from a provider
       description: |
@@ -892,6 +946,7 @@ paths:
   /auth/identity:
     post:
       operationId: signInByIdentity
+      x-permission: public
       tags: [accounts]
       summary: Sign in as whom a provider confirmed
       description: |
@@ -924,6 +979,7 @@ paths:
   /auth/identity/account:
     post:
       operationId: registerByIdentity
+      x-permission: public
       tags: [accounts]
       summary: Sign up as whom a provider confirmed
       description: |
@@ -956,6 +1012,7 @@ paths:
   /auth/identities:
     get:
       operationId: listIdentities
+      x-permission: user_read
       tags: [accounts]
       summary: What opens the caller's account besides
       description: |
@@ -969,10 +1026,12 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     post:
       operationId: linkIdentity
+      x-permission: user_write
       tags: [accounts]
       summary: Have an account at a provider open the caller's
       description: |
@@ -1004,6 +1063,7 @@ paths:
         schema: {type: string, example: "18236051738800"}
     delete:
       operationId: unlinkIdentity
+      x-permission: user_write
       tags: [accounts]
       summary: Have it open the account no more
       description: |
@@ -1015,11 +1075,13 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         "409": {$ref: "#/components/responses/OnlyWayIn"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /auth/assistants:
     get:
       operationId: listAssistants
+      x-permission: user_read
       tags: [accounts]
       summary: Assistants that the caller let in
       description: Without their tokens.
@@ -1032,15 +1094,18 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     post:
       operationId: addAssistant
+      x-permission: user_read_write
       tags: [accounts]
       summary: Let an assistant in
       description: |
-        Makes a token with which a program asks at `POST /mcp` in the caller's name, and nowhere else. It is told this once, and good until
-        it is removed or its person is deactivated. A person has 20 at most.
+        Creates a token that acts for the caller at `POST /mcp` and nowhere else. It is returned only once. It ends when it is removed or
+        the user's credentials are revoked. If the caller used an API key or a token from `POST /admin/tokens`, it also ends when that key
+        is revoked or that token expires. A user can have at most 20.
       requestBody:
         required: true
         content:
@@ -1060,6 +1125,7 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /auth/assistants/{assistant_id}:
@@ -1070,6 +1136,7 @@ paths:
         schema: {$ref: "#/components/schemas/Id"}
     delete:
       operationId: removeAssistant
+      x-permission: user_write
       tags: [accounts]
       summary: Shut an assistant out
       description: Its token is good for nothing any more.
@@ -1079,11 +1146,13 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /mcp:
     post:
       operationId: askAsAssistant
+      x-permission: public
       tags: [messages]
       summary: Where assistants ask
       description: |
@@ -1127,11 +1196,12 @@ paths:
   /auth/password:
     put:
       operationId: changePassword
+      x-permission: user_write
       tags: [accounts]
       summary: Change the caller's password
       description: |
-        Takes the current password, 403 if it is another, and ends all other sign-ins. Tries are limited as sign-ins
-        are.
+        Takes the current password, 403 if it is wrong. Revokes all other credentials, like `DELETE /auth/sign-ins`. Attempts are
+        rate-limited like sign-ins.
       requestBody:
         required: true
         content:
@@ -1154,6 +1224,7 @@ paths:
   /users/me:
     get:
       operationId: getSelf
+      x-permission: read
       tags: [users]
       summary: The caller
       description: 401 `unauthenticated` as well when the user of the token is no more.
@@ -1168,10 +1239,12 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     patch:
       operationId: changeSelf
+      x-permission: write
       tags: [users]
       summary: Change the caller's name and profile
       description: |
@@ -1207,6 +1280,7 @@ paths:
   /users/me/picture:
     put:
       operationId: putPicture
+      x-permission: write
       tags: [users]
       summary: Give the caller a picture
       description: |
@@ -1236,6 +1310,7 @@ paths:
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: deletePicture
+      x-permission: write
       tags: [users]
       summary: Take the caller's picture away
       responses:
@@ -1255,6 +1330,7 @@ paths:
   /users/me/files:
     get:
       operationId: countOwnFiles
+      x-permission: user_read
       tags: [users]
       summary: How much room the caller's files take
       description: Those that the caller sent, in all rooms.
@@ -1267,6 +1343,7 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /pictures/{picture_id}:
@@ -1277,6 +1354,7 @@ paths:
         schema: {type: string, maxLength: 64}
     get:
       operationId: getPicture
+      x-permission: public
       tags: [users]
       summary: The picture of a user
       description: |
@@ -1303,6 +1381,7 @@ paths:
   /users/me/archive:
     get:
       operationId: getArchive
+      x-permission: user_read
       tags: [users]
       summary: All that the server has of the caller, as one file
       description: |
@@ -1320,11 +1399,13 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /users:
     get:
       operationId: findUsers
+      x-permission: read
       tags: [users]
       summary: Find users
       description: |
@@ -1355,6 +1436,7 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /users/{user_id}:
@@ -1362,6 +1444,7 @@ paths:
       - $ref: "#/components/parameters/UserId"
     get:
       operationId: getUser
+      x-permission: read
       tags: [users]
       summary: One user
       responses:
@@ -1377,6 +1460,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /users/{user_id}/presence:
@@ -1384,6 +1468,7 @@ paths:
       - $ref: "#/components/parameters/UserId"
     get:
       operationId: getPresence
+      x-permission: read
       tags: [users]
       summary: Whether a user is online
       description: |
@@ -1404,12 +1489,14 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
 
   /invites:
     post:
       operationId: invite
+      x-permission: user_write
       tags: [people]
       summary: Invite people
       description: |
@@ -1438,10 +1525,12 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     get:
       operationId: listInvites
+      x-permission: user_read
       tags: [people]
       summary: Invitations that are good
       description: |
@@ -1455,11 +1544,13 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /invites/letters:
     post:
       operationId: sendInvites
+      x-permission: user_write
       tags: [people]
       summary: Invite people by e-mail
       description: |
@@ -1503,6 +1594,7 @@ paths:
         schema: {type: string, example: 4bxl0k3w8qk1t9z5}
     get:
       operationId: getInvitation
+      x-permission: public
       tags: [people]
       summary: What an invitation is for
       description: |
@@ -1521,6 +1613,7 @@ paths:
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: endInvite
+      x-permission: user_write
       tags: [people]
       summary: End an invitation
       description: The caller's own; an administrator any. To end it again changes nothing.
@@ -1530,6 +1623,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /invites/{invite}/accept:
@@ -1541,6 +1635,7 @@ paths:
         schema: {type: string, example: 4bxl0k3w8qk1t9z5}
     post:
       operationId: acceptInvite
+      x-permission: user_write
       tags: [people]
       summary: Join the rooms of an invitation
       description: |
@@ -1553,12 +1648,14 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
 
   /rooms:
     post:
       operationId: createRoom
+      x-permission: user_write
       tags: [rooms]
       summary: Make a room
       description: |
@@ -1604,6 +1701,7 @@ paths:
         "503": {$ref: "#/components/responses/Busy"}
     get:
       operationId: listRooms
+      x-permission: read
       tags: [rooms]
       summary: The caller's rooms
       description: |
@@ -1651,6 +1749,7 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}:
@@ -1658,6 +1757,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     get:
       operationId: getRoom
+      x-permission: read
       tags: [rooms]
       summary: One room
       description: |
@@ -1676,10 +1776,12 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     patch:
       operationId: changeRoom
+      x-permission: user_write
       tags: [rooms]
       summary: Rename or archive a group or channel
       description: |
@@ -1712,10 +1814,12 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: deleteRoom
+      x-permission: user_write
       tags: [rooms]
       summary: Delete a group or channel with its messages
       description: For its owner, and for server administrators. Gone for everyone at once; it cannot be undone.
@@ -1725,11 +1829,13 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /channels:
     get:
       operationId: findChannels
+      x-permission: user_read
       tags: [rooms]
       summary: Find public channels
       description: |
@@ -1767,6 +1873,7 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/join:
@@ -1774,6 +1881,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     post:
       operationId: joinRoom
+      x-permission: user_write
       tags: [rooms]
       summary: Join a channel
       description: |
@@ -1787,6 +1895,7 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/leave:
@@ -1794,6 +1903,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     post:
       operationId: leaveRoom
+      x-permission: write
       tags: [rooms]
       summary: Leave a group or channel
       description: |
@@ -1807,6 +1917,7 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
 
@@ -1815,6 +1926,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     get:
       operationId: listMembers
+      x-permission: read
       tags: [members]
       summary: Who is in a room
       description: By user id, which is the order in which the users were made.
@@ -1844,6 +1956,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/events:
@@ -1851,6 +1964,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     get:
       operationId: listEvents
+      x-permission: read
       tags: [rooms]
       summary: Who joined and left, and the room's names
       description: |
@@ -1900,6 +2014,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/members/{user_id}:
@@ -1908,6 +2023,7 @@ paths:
       - $ref: "#/components/parameters/UserId"
     put:
       operationId: putMember
+      x-permission: user_write
       tags: [members]
       summary: Add a member, or change a role
       description: |
@@ -1929,10 +2045,12 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: removeMember
+      x-permission: user_write
       tags: [members]
       summary: Remove a member
       description: |
@@ -1944,6 +2062,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
 
@@ -1952,6 +2071,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     post:
       operationId: sendMessage
+      x-permission: write
       tags: [messages]
       summary: Send a message
       description: |
@@ -2003,6 +2123,7 @@ paths:
         "503": {$ref: "#/components/responses/Busy"}
     get:
       operationId: listMessages
+      x-permission: read
       tags: [messages]
       summary: History
       description: |
@@ -2059,6 +2180,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/messages/{seq}:
@@ -2067,6 +2189,7 @@ paths:
       - $ref: "#/components/parameters/MessageSeq"
     get:
       operationId: getMessage
+      x-permission: read
       tags: [messages]
       summary: One message
       responses:
@@ -2092,10 +2215,12 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     patch:
       operationId: editMessage
+      x-permission: write
       tags: [messages]
       summary: Write a message anew
       description: |
@@ -2143,6 +2268,7 @@ paths:
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: deleteMessage
+      x-permission: write
       tags: [messages]
       summary: Delete a message
       description: |
@@ -2163,6 +2289,7 @@ paths:
       - $ref: "#/components/parameters/MessageSeq"
     get:
       operationId: listReactions
+      x-permission: read
       tags: [messages]
       summary: Who reacted
       description: The first users of each reaction, the last who reacted first; with `reaction` and `cursor` more of one.
@@ -2190,6 +2317,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/messages/{seq}/reactions/{reaction}:
@@ -2202,6 +2330,7 @@ paths:
         schema: {$ref: "#/components/schemas/Reaction"}
     put:
       operationId: addReaction
+      x-permission: write
       tags: [messages]
       summary: React to a message
       description: At most 20 different reactions to a message. 409 `deleted` when it is gone.
@@ -2218,6 +2347,7 @@ paths:
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: removeReaction
+      x-permission: write
       tags: [messages]
       summary: Take a reaction back
       responses:
@@ -2239,6 +2369,7 @@ paths:
         schema: {type: string}
     post:
       operationId: pressButton
+      x-permission: write
       tags: [messages]
       summary: Press a button of a message
       description: |
@@ -2268,6 +2399,7 @@ paths:
       - $ref: "#/components/parameters/MessageSeq"
     put:
       operationId: pinMessage
+      x-permission: write
       tags: [messages]
       summary: Pin a message
       description: For members, in a channel for its owner and admins. At most 100 in a room. 409 `deleted` when it is gone.
@@ -2284,6 +2416,7 @@ paths:
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: unpinMessage
+      x-permission: write
       tags: [messages]
       summary: Take a pin away
       responses:
@@ -2300,6 +2433,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     get:
       operationId: listPins
+      x-permission: read
       tags: [messages]
       summary: The pinned messages
       responses:
@@ -2315,6 +2449,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/changes:
@@ -2322,6 +2457,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     get:
       operationId: listChanges
+      x-permission: read
       tags: [sync]
       summary: What was changed since
       description: |
@@ -2353,6 +2489,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/read:
@@ -2360,6 +2497,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     post:
       operationId: markRead
+      x-permission: write
       tags: [messages]
       summary: Move the caller's read marker
       description: |
@@ -2381,6 +2519,7 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/unread:
@@ -2388,6 +2527,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     post:
       operationId: markUnread
+      x-permission: write
       tags: [messages]
       summary: Mark as unread, from a message on
       description: |
@@ -2410,6 +2550,7 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/files:
@@ -2417,6 +2558,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     post:
       operationId: sendFile
+      x-permission: write
       tags: [files]
       summary: Send a file to a room
       description: |
@@ -2452,10 +2594,12 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/FileTooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     get:
       operationId: listFiles
+      x-permission: read
       tags: [files]
       summary: The files of a room
       description: Those of the newest message first.
@@ -2495,6 +2639,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/uploads:
@@ -2502,6 +2647,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     post:
       operationId: beginUpload
+      x-permission: write
       tags: [files]
       summary: Begin to send a file that may take several connections
       description: |
@@ -2529,6 +2675,7 @@ paths:
         "412": {$ref: "#/components/responses/OtherVersion"}
         "413": {$ref: "#/components/responses/FileTooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/uploads/{upload_id}:
@@ -2541,6 +2688,7 @@ paths:
         schema: {type: string, example: "18236051738911"}
     head:
       operationId: resumeUpload
+      x-permission: write
       tags: [files]
       summary: How much of a file has arrived
       description: |
@@ -2558,10 +2706,12 @@ paths:
         "404": {description: The same.}
         "412": {description: The same.}
         "422": {description: The same.}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {description: The same.}
         "503": {description: The same.}
     get:
       operationId: getUploadedFile
+      x-permission: read
       tags: [files]
       summary: What became of a file that was sent in parts
       description: The same that `POST /rooms/{room_id}/files` answers; 404 until the file is complete. For a day after that.
@@ -2579,10 +2729,12 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         "409": {$ref: "#/components/responses/OtherOffset"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     patch:
       operationId: continueUpload
+      x-permission: write
       tags: [files]
       summary: Send more of a file
       description: |
@@ -2607,10 +2759,12 @@ paths:
         "413": {$ref: "#/components/responses/FileTooLarge"}
         "415": {$ref: "#/components/responses/OtherType"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     post:
       operationId: continueUploadByPost
+      x-permission: write
       tags: [files]
       summary: The same as another method
       description: For clients whose proxies let no `PATCH` through; `X-HTTP-Method-Override` says which is meant.
@@ -2630,10 +2784,12 @@ paths:
         "413": {$ref: "#/components/responses/FileTooLarge"}
         "415": {$ref: "#/components/responses/OtherType"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: endUpload
+      x-permission: write
       tags: [files]
       summary: Give an upload up
       description: What arrived of it is removed. A file that it has become stays.
@@ -2644,11 +2800,13 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         "412": {$ref: "#/components/responses/OtherVersion"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /files/links:
     post:
       operationId: linkFiles
+      x-permission: read
       tags: [files]
       summary: Addresses for pages that show files
       description: |
@@ -2697,6 +2855,7 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /files/{file_id}:
@@ -2708,6 +2867,7 @@ paths:
         schema: {type: string, example: "18236051738900"}
     get:
       operationId: getFile
+      x-permission: public
       tags: [files]
       summary: A file
       description: |
@@ -2718,8 +2878,8 @@ paths:
       parameters:
         - name: key
           in: query
-          description: Stands in an address of `POST /files/links`; 403 once it is over.
-          schema: {type: string, maxLength: 256}
+          description: Stands in an address of `POST /files/links`; 403 once it has expired or the credential that requested it is revoked.
+          schema: {type: string}
         - name: preview
           in: query
           description: How wide a smaller picture of it is to be, one of the file's `preview`; a JPEG, turned as the camera was held. Of a PDF it is the first page.
@@ -2749,10 +2909,12 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         "416": {$ref: "#/components/responses/RangeNotSatisfiable"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: deleteFile
+      x-permission: write
       tags: [files]
       summary: Take back a file that has no message yet
       responses:
@@ -2762,11 +2924,13 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         "409": {$ref: "#/components/responses/FileTaken"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /emoji:
     get:
       operationId: listEmoji
+      x-permission: read
       tags: [files]
       summary: The server's own emoji
       description: |
@@ -2790,6 +2954,7 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /emoji/{name}:
@@ -2803,6 +2968,7 @@ paths:
         schema: {type: string}
     put:
       operationId: putEmoji
+      x-permission: user_write
       tags: [files]
       summary: Add an emoji, or give it another picture
       description: |
@@ -2830,6 +2996,7 @@ paths:
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: deleteEmoji
+      x-permission: user_write
       tags: [files]
       summary: Remove an emoji
       responses:
@@ -2837,6 +3004,7 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /emoji/pictures/{picture_id}:
@@ -2847,6 +3015,7 @@ paths:
         schema: {type: string, maxLength: 64}
     get:
       operationId: getEmojiPicture
+      x-permission: public
       tags: [files]
       summary: The picture of an emoji
       description: For `img`, without a token. 404 once the emoji has another.
@@ -2866,6 +3035,7 @@ paths:
   /mentions:
     get:
       operationId: listMentions
+      x-permission: read
       tags: [messages]
       summary: Where the caller is named
       description: |
@@ -2886,11 +3056,13 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /search:
     get:
       operationId: searchMessages
+      x-permission: read
       tags: [messages]
       summary: Find messages by what they say
       description: |
@@ -2923,6 +3095,7 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/messages/{seq}/thread/read:
@@ -2931,6 +3104,7 @@ paths:
       - $ref: "#/components/parameters/MessageSeq"
     post:
       operationId: markThreadRead
+      x-permission: write
       tags: [messages]
       summary: Mark a thread as read up to an answer
       description: The caller's marker moves forward, never back. Given an answer, its thread is meant.
@@ -2950,6 +3124,7 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/messages/{seq}/follow:
@@ -2958,6 +3133,7 @@ paths:
       - $ref: "#/components/parameters/MessageSeq"
     put:
       operationId: followThread
+      x-permission: write
       tags: [messages]
       summary: Follow a thread
       description: |
@@ -2975,6 +3151,7 @@ paths:
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: unfollowThread
+      x-permission: write
       tags: [messages]
       summary: Follow a thread no more
       responses:
@@ -2989,6 +3166,7 @@ paths:
   /threads:
     get:
       operationId: listThreads
+      x-permission: read
       tags: [messages]
       summary: The threads that the caller follows
       description: |
@@ -3008,11 +3186,13 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /saved:
     get:
       operationId: listSaved
+      x-permission: read
       tags: [messages]
       summary: What the caller saved
       description: Saved last first. What was deleted, and what stands in rooms that the caller has left, is left out.
@@ -3031,6 +3211,7 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /saved/{message_id}:
@@ -3038,6 +3219,7 @@ paths:
       - $ref: "#/components/parameters/MessageId"
     put:
       operationId: saveMessage
+      x-permission: write
       tags: [messages]
       summary: Save a message for later
       description: |
@@ -3055,6 +3237,7 @@ paths:
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: unsaveMessage
+      x-permission: write
       tags: [messages]
       summary: Save a message no more
       responses:
@@ -3070,6 +3253,7 @@ paths:
   /sync:
     get:
       operationId: getCursors
+      x-permission: read
       tags: [sync]
       summary: What a device has acknowledged
       description: Every room of the caller, by room id, with what exists and what this device has acknowledged.
@@ -3090,10 +3274,12 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     put:
       operationId: putCursors
+      x-permission: write
       tags: [sync]
       summary: Acknowledge for a device
       description: |
@@ -3114,12 +3300,14 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
 
   /push:
     get:
       operationId: getPush
+      x-permission: user_read
       tags: [notifications]
       summary: How this server can notify
       responses:
@@ -3136,12 +3324,14 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
 
   /devices:
     get:
       operationId: listDevices
+      x-permission: user_read
       tags: [notifications]
       summary: The caller's devices
       description: Those that are signed in and those that are notified, by id.
@@ -3160,6 +3350,7 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
 
@@ -3168,6 +3359,7 @@ paths:
       - $ref: "#/components/parameters/DeviceId"
     put:
       operationId: subscribeDevice
+      x-permission: user_read_write
       tags: [notifications]
       summary: Have a device notified
       description: |
@@ -3202,10 +3394,12 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: unsubscribeDevice
+      x-permission: user_write
       tags: [notifications]
       summary: Have a device not notified
       responses:
@@ -3213,12 +3407,14 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
 
   /users/me/notifications:
     get:
       operationId: getNotificationSettings
+      x-permission: user_read
       tags: [notifications]
       summary: What the caller wants to be notified of
       responses:
@@ -3233,10 +3429,12 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     put:
       operationId: putNotificationSettings
+      x-permission: user_write
       tags: [notifications]
       summary: Say what to be notified of
       requestBody:
@@ -3254,6 +3452,7 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
 
@@ -3262,6 +3461,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     get:
       operationId: getRoomNotificationSettings
+      x-permission: user_read
       tags: [notifications]
       summary: What the caller wants to be notified of in a room
       responses:
@@ -3277,10 +3477,12 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     put:
       operationId: putRoomNotificationSettings
+      x-permission: user_write
       tags: [notifications]
       summary: Say what to be notified of in a room
       requestBody:
@@ -3301,6 +3503,7 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
 
@@ -3309,6 +3512,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     get:
       operationId: getRetention
+      x-permission: user_read
       tags: [rooms]
       summary: How long a room keeps its messages
       description: |
@@ -3328,10 +3532,12 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     put:
       operationId: putRetention
+      x-permission: user_write
       tags: [rooms]
       summary: Give a room a rule of its own
       description: |
@@ -3357,10 +3563,12 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: deleteRetention
+      x-permission: user_write
       tags: [rooms]
       summary: Have the server's rule hold for a room again
       responses:
@@ -3373,6 +3581,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
 
@@ -3381,6 +3590,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     get:
       operationId: exportRoom
+      x-permission: user_read
       tags: [rooms]
       summary: Take a room along
       description: |
@@ -3400,6 +3610,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/commands:
@@ -3407,6 +3618,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     get:
       operationId: listCommands
+      x-permission: read
       tags: [rooms]
       summary: What people can have bots do here
       description: Commands of the bots that are members of the room.
@@ -3420,10 +3632,12 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     post:
       operationId: runCommand
+      x-permission: user_write
       tags: [rooms]
       summary: Have a bot do something
       description: |
@@ -3461,6 +3675,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     get:
       operationId: listListeners
+      x-permission: user_read
       tags: [rooms]
       summary: List outgoing webhooks
       description: For the room's owner and admins. Other members use `GET /rooms/{room_id}/integrations`.
@@ -3474,10 +3689,12 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     post:
       operationId: addListener
+      x-permission: user_read_write
       tags: [rooms]
       summary: Create an outgoing webhook
       description: |
@@ -3509,6 +3726,7 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/listeners/{listener_id}:
@@ -3520,6 +3738,7 @@ paths:
         schema: {$ref: "#/components/schemas/Id"}
     delete:
       operationId: removeListener
+      x-permission: user_write
       tags: [rooms]
       summary: Delete an outgoing webhook
       responses:
@@ -3528,6 +3747,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/listeners/{listener_id}/confirm:
@@ -3539,6 +3759,7 @@ paths:
         schema: {$ref: "#/components/schemas/Id"}
     post:
       operationId: confirmListener
+      x-permission: user_read_write
       tags: [rooms]
       summary: Confirm an outgoing webhook
       description: |
@@ -3553,6 +3774,7 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/integrations:
@@ -3560,6 +3782,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     get:
       operationId: listIntegrations
+      x-permission: user_read
       tags: [rooms]
       summary: Show whether a room has outgoing webhooks
       description: For every member of the room. The response contains no URL and no secret.
@@ -3573,6 +3796,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/listeners/{listener_id}/untold:
@@ -3584,6 +3808,7 @@ paths:
         schema: {$ref: "#/components/schemas/Id"}
     get:
       operationId: listUntold
+      x-permission: user_read
       tags: [rooms]
       summary: List skipped events
       description: The first 1,000 of the last 30 days.
@@ -3597,10 +3822,12 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     post:
       operationId: tellAgain
+      x-permission: user_write
       tags: [rooms]
       summary: Redeliver skipped events
       responses:
@@ -3611,6 +3838,7 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/webhooks:
@@ -3618,6 +3846,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     get:
       operationId: listWebhooks
+      x-permission: user_read
       tags: [rooms]
       summary: List incoming webhooks
       description: For the room's owner and admins; without the addresses themselves.
@@ -3631,10 +3860,12 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     post:
       operationId: makeWebhook
+      x-permission: user_write
       tags: [rooms]
       summary: Create an incoming webhook
       description: |
@@ -3662,6 +3893,7 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/webhooks/{webhook_id}:
@@ -3673,6 +3905,7 @@ paths:
         schema: {$ref: "#/components/schemas/Id"}
     delete:
       operationId: endWebhook
+      x-permission: user_write
       tags: [rooms]
       summary: Delete an incoming webhook
       description: Nothing can be written at its address any more. What was written stays.
@@ -3682,6 +3915,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /webhooks/{secret}:
@@ -3692,6 +3926,7 @@ paths:
         schema: {type: string}
     post:
       operationId: writeByWebhook
+      x-permission: public
       tags: [messages]
       summary: Post a message through an incoming webhook
       description: |
@@ -3730,6 +3965,7 @@ paths:
   /stats:
     get:
       operationId: getStats
+      x-permission: admin_read
       tags: [administration]
       summary: The server in numbers
       security: [{access_token: []}, {api_key: []}]
@@ -3752,11 +3988,13 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/metrics:
     get:
       operationId: getOperations
+      x-permission: admin_read
       tags: [administration]
       summary: Every process, and what the system did of late
       description: |
@@ -3826,11 +4064,13 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/users:
     get:
       operationId: listPeople
+      x-permission: admin_read
       tags: [administration]
       summary: People, for who looks after them
       description: |
@@ -3850,15 +4090,21 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     post:
       operationId: createUsers
+      x-permission: admin_manage
       tags: [administration]
       summary: Make users
       description: |
-        In one transaction, without passwords: such users get their tokens from `POST /admin/tokens`. One that exists is
-        returned as it is, with the name as it was given when it was made. The answer is in the order of the request.
+        Creates all users or none, without passwords: they get their tokens from `POST /admin/tokens`. The response is in the order of
+        the request. A known `external_id` returns its user.
+
+        Otherwise an existing username (in any letter case) returns that account, and assigns it the `external_id`. **Set `reject_existing`
+        if your users choose their own names**, or one of them can take over another person's account. Even without it, a new `external_id`
+        is never assigned to an administrator or a bot (409), or to an account that has a different one (422).
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -3881,18 +4127,26 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/UsernameTaken"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/tokens:
     post:
       operationId: issueTokens
+      x-permission: admin_manage
       tags: [administration]
       summary: Make access tokens
       description: |
-        Good for any device, for `expires_in` seconds, by default as long as those of a sign-in. 422 when one of the
-        users does not exist. The answer is in the order of the request.
+        The tokens are valid on any device for `expires_in` seconds, by default `auth.access-ttl`, and are returned in the order of the
+        request. 422 if one of the users does not exist. A token for a bot has only the bot's rights. A token for a deactivated user
+        never becomes valid.
+
+        A token ends early when its user's credentials are revoked, when the API key that requested it is revoked, and when the
+        administrator who requested it loses that role or has their own credentials revoked. Tokens are recorded in the audit log and in
+        `GET /admin/users/{user_id}/credentials`, except those that an API key requests for at most `auth.access-ttl`.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -3917,11 +4171,13 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/files:
     get:
       operationId: countFiles
+      x-permission: admin_read
       tags: [administration]
       summary: How much room all files take
       security: [{access_token: []}, {api_key: []}]
@@ -3934,11 +4190,13 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/rooms:
     get:
       operationId: listAllRooms
+      x-permission: admin_read
       tags: [administration]
       summary: Channels and groups, for who looks after them
       description: |
@@ -3965,10 +4223,12 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     post:
       operationId: createRooms
+      x-permission: admin_manage
       tags: [administration]
       summary: Make rooms
       description: |
@@ -4002,6 +4262,7 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/rooms/{room_id}:
@@ -4009,6 +4270,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     patch:
       operationId: changeKeptRoom
+      x-permission: admin_manage
       tags: [administration]
       summary: Give a room an owner, archive it or bring it back
       description: |
@@ -4036,10 +4298,12 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: deleteKeptRoom
+      x-permission: admin_manage
       tags: [administration]
       summary: Delete a channel or group with all that it holds
       description: |
@@ -4052,6 +4316,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/rooms/{room_id}/successors:
@@ -4059,6 +4324,7 @@ paths:
       - $ref: "#/components/parameters/RoomId"
     get:
       operationId: findSuccessors
+      x-permission: admin_read
       tags: [administration]
       summary: Who can be given a room
       description: |
@@ -4085,11 +4351,13 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/events:
     post:
       operationId: sendEvents
+      x-permission: admin_manage
       tags: [administration]
       summary: Tell live events
       description: |
@@ -4125,11 +4393,13 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/admins:
     post:
       operationId: nameAdmins
+      x-permission: admin_manage
       tags: [administration]
       summary: Make users administrators
       description: In effect within a second. Names that nobody has are left out and returned.
@@ -4162,6 +4432,7 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
 
@@ -4170,6 +4441,7 @@ paths:
       - $ref: "#/components/parameters/UserId"
     patch:
       operationId: changePerson
+      x-permission: admin_manage
       tags: [administration]
       summary: Change a person, their rights, or whether they are let in
       description: |
@@ -4201,10 +4473,12 @@ paths:
         "409": {$ref: "#/components/responses/LastAdmin"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: removePerson
+      x-permission: admin_manage
       tags: [administration]
       summary: Remove a person
       description: |
@@ -4225,6 +4499,7 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         "409": {$ref: "#/components/responses/LastAdmin"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/users/{user_id}/identities:
@@ -4232,6 +4507,7 @@ paths:
       - $ref: "#/components/parameters/UserId"
     get:
       operationId: listIdentitiesOfUser
+      x-permission: admin_read
       tags: [administration]
       summary: Which accounts at companies' providers open somebody's account
       security: [{access_token: []}, {api_key: []}]
@@ -4245,10 +4521,12 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     post:
       operationId: expectIdentity
+      x-permission: admin_manage
       tags: [administration]
       summary: Say whose account somebody at a company's provider opens
       description: |
@@ -4277,6 +4555,7 @@ paths:
         "409": {$ref: "#/components/responses/IdentityTaken"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/users/{user_id}/identities/{identity_id}:
@@ -4288,6 +4567,7 @@ paths:
         schema: {type: string, example: "18236051738800"}
     delete:
       operationId: endIdentityOfUser
+      x-permission: admin_manage
       tags: [administration]
       summary: Have it open the account no more
       description: |
@@ -4301,6 +4581,7 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         "409": {$ref: "#/components/responses/OnlyWayIn"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/users/{user_id}/reset:
@@ -4308,6 +4589,7 @@ paths:
       - $ref: "#/components/parameters/UserId"
     post:
       operationId: makeReset
+      x-permission: admin_manage
       tags: [administration]
       summary: A link for a new password
       description: |
@@ -4331,6 +4613,7 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/users/{user_id}/second-step:
@@ -4338,6 +4621,7 @@ paths:
       - $ref: "#/components/parameters/UserId"
     delete:
       operationId: takeSecondStepAway
+      x-permission: admin_manage
       tags: [administration]
       summary: Ask somebody for the password alone again
       description: |
@@ -4349,6 +4633,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/users/{user_id}/sign-ins:
@@ -4356,6 +4641,7 @@ paths:
       - $ref: "#/components/parameters/UserId"
     get:
       operationId: listSignInsOfUser
+      x-permission: admin_read
       tags: [administration]
       summary: Where somebody is signed in
       security: [{access_token: []}, {api_key: []}]
@@ -4368,18 +4654,24 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: endSignInsOfUser
+      x-permission: admin_manage
       tags: [administration]
-      summary: Sign somebody out everywhere
+      summary: Sign a user out everywhere
+      description: |
+        Revokes all of the user's sessions, tokens, links, invitations and sign-in tickets, and the tokens and password reset links
+        that the user issued as an administrator. Takes effect on all servers within a second.
       security: [{access_token: []}, {api_key: []}]
       responses:
         "204": {description: Ended.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/users/{user_id}/sign-ins/{sign_in_id}:
@@ -4391,6 +4683,7 @@ paths:
         schema: {type: string, example: "18236051738800"}
     delete:
       operationId: endSignInOfUser
+      x-permission: admin_manage
       tags: [administration]
       summary: Sign somebody out on one device
       security: [{access_token: []}, {api_key: []}]
@@ -4400,11 +4693,64 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/users/{user_id}/credentials:
+    parameters:
+      - $ref: "#/components/parameters/UserId"
+    get:
+      operationId: listCredentials
+      x-permission: admin_read
+      tags: [administration]
+      summary: List a user's credentials
+      description: |
+        Sessions, access tokens, MCP tokens, the token of a bot, invitations, password reset links, and the webhooks that the user
+        created, without their secrets. The newest come first and password reset links last. A page can be short even if another follows.
+      security: [{access_token: []}, {api_key: []}]
+      parameters:
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+        - $ref: "#/components/parameters/Cursor"
+      responses:
+        "200":
+          description: A page of credentials.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/CredentialPage"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/users/{user_id}/credentials/{credential_id}:
+    parameters:
+      - $ref: "#/components/parameters/UserId"
+      - name: credential_id
+        in: path
+        required: true
+        schema: {$ref: "#/components/schemas/Id"}
+    delete:
+      operationId: revokeCredential
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Revoke one credential
+      description: Takes effect on all servers within a second. A webhook is deleted.
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "204": {description: Revoked.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/imports:
     post:
       operationId: beginImport
+      x-permission: admin_manage
       tags: [administration]
       summary: Bring what people wrote in another chat
       description: |
@@ -4431,6 +4777,7 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/FileTooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/imports/{import_id}:
@@ -4441,6 +4788,7 @@ paths:
         schema: {$ref: "#/components/schemas/Id"}
     get:
       operationId: getImport
+      x-permission: admin_read
       tags: [administration]
       summary: How far an import is
       security: [{access_token: []}, {api_key: []}]
@@ -4454,11 +4802,13 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/exports:
     post:
       operationId: beginExport
+      x-permission: admin_manage
       tags: [administration]
       summary: Take all rooms along
       description: |
@@ -4477,6 +4827,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/exports/{export_id}:
@@ -4487,6 +4838,7 @@ paths:
         schema: {$ref: "#/components/schemas/Id"}
     get:
       operationId: getExport
+      x-permission: admin_read
       tags: [administration]
       summary: How far an export is
       security: [{access_token: []}, {api_key: []}]
@@ -4500,6 +4852,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /exports/{export_id}:
@@ -4510,12 +4863,13 @@ paths:
         schema: {$ref: "#/components/schemas/Id"}
     get:
       operationId: fetchExport
+      x-permission: public
       tags: [administration]
       summary: Fetch all rooms
-      description: For a browser that saves it, without a token. Once, within the hour after it was begun.
+      description: For a browser, without a token. The link works once, for one to two hours, and only while the credential that requested it is valid and belongs to an administrator or an API key.
       security: []
       parameters:
-        - {name: key, in: query, required: true, schema: {type: string, maxLength: 200}}
+        - {name: key, in: query, required: true, schema: {type: string}}
       responses:
         "200":
           description: The ZIP. A connection that ends before its time means that it is not whole.
@@ -4532,6 +4886,7 @@ paths:
   /admin/people/preview:
     post:
       operationId: previewPeople
+      x-permission: admin_manage
       tags: [administration]
       summary: Read a list of people before they are invited
       description: |
@@ -4560,11 +4915,13 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/settings:
     get:
       operationId: getSettings
+      x-permission: admin_read
       tags: [administration]
       summary: What holds for everybody
       security: [{access_token: []}, {api_key: []}]
@@ -4577,10 +4934,12 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     patch:
       operationId: changeSettings
+      x-permission: admin_manage
       tags: [administration]
       summary: Change what holds for everybody
       description: |
@@ -4608,6 +4967,7 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/users/{user_id}/archive:
@@ -4615,6 +4975,7 @@ paths:
       - $ref: "#/components/parameters/UserId"
     get:
       operationId: getArchiveOfUser
+      x-permission: admin_read
       tags: [administration]
       summary: All that the server has of a person, as one file
       description: "As `GET /users/me/archive`, for who cannot sign in. The audit log says it: `data_exported`."
@@ -4631,11 +4992,13 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/bots:
     get:
       operationId: listBots
+      x-permission: admin_read
       tags: [administration]
       summary: Accounts of programs
       security: [{access_token: []}, {api_key: []}]
@@ -4648,10 +5011,12 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     post:
       operationId: addBot
+      x-permission: admin_manage
       tags: [administration]
       summary: Make an account for a program
       description: |
@@ -4683,6 +5048,7 @@ paths:
         "409": {$ref: "#/components/responses/UsernameTaken"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/bots/{user_id}:
@@ -4690,6 +5056,7 @@ paths:
       - $ref: "#/components/parameters/UserId"
     patch:
       operationId: changeBot
+      x-permission: admin_manage
       tags: [administration]
       summary: Change a bot
       description: What is absent stays as it is. An empty `url` takes it away; a first one tells its `secret`.
@@ -4714,10 +5081,12 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: removeBot
+      x-permission: admin_manage
       tags: [administration]
       summary: Remove a bot
       description: Its token ends, and it leaves its groups and channels. What it wrote stays in its name; its user name is free.
@@ -4728,6 +5097,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/bots/{user_id}/token:
@@ -4735,6 +5105,7 @@ paths:
       - $ref: "#/components/parameters/UserId"
     post:
       operationId: renewBot
+      x-permission: admin_manage
       tags: [administration]
       summary: Give a bot a new token
       description: And a new secret, where it has a `url`. The old ones end at once.
@@ -4751,11 +5122,13 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/holds:
     get:
       operationId: listHolds
+      x-permission: admin_read
       tags: [administration]
       summary: The legal holds that stand
       security: [{access_token: []}, {api_key: []}]
@@ -4768,10 +5141,12 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     post:
       operationId: makeHold
+      x-permission: admin_manage
       tags: [administration]
       summary: Keep what a room has, or what a person writes
       description: |
@@ -4800,6 +5175,7 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/holds/{hold_id}:
@@ -4807,6 +5183,7 @@ paths:
       - $ref: "#/components/parameters/HoldId"
     delete:
       operationId: releaseHold
+      x-permission: admin_manage
       tags: [administration]
       summary: Release a legal hold
       description: What only this hold kept is removed soon after.
@@ -4817,6 +5194,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/holds/{hold_id}/archive:
@@ -4824,6 +5202,7 @@ paths:
       - $ref: "#/components/parameters/HoldId"
     get:
       operationId: getArchiveOfHold
+      x-permission: admin_read
       tags: [administration]
       summary: What is under a legal hold, as one file
       description: |
@@ -4843,11 +5222,13 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/audit:
     get:
       operationId: listAudit
+      x-permission: admin_read
       tags: [administration]
       summary: What administrators did, who came and who was refused
       description: The newest first. An entry is written together with the change that it tells of.
@@ -4871,6 +5252,7 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
 
@@ -4878,6 +5260,7 @@ paths:
     servers: [{url: /}]
     get:
       operationId: live
+      x-permission: public
       tags: [operation]
       summary: Whether the process runs
       security: []
@@ -4891,6 +5274,7 @@ paths:
     servers: [{url: /}]
     get:
       operationId: ready
+      x-permission: public
       tags: [operation]
       summary: Whether the process can do its work
       description: Does not ask the dependencies, but tells what was last known of each, seconds ago at most.
@@ -4916,6 +5300,7 @@ paths:
     servers: [{url: /}]
     get:
       operationId: metrics
+      x-permission: public
       tags: [operation]
       summary: Metrics in the Prometheus text format
       description: |
@@ -4937,6 +5322,7 @@ paths:
     servers: [{url: /}]
     get:
       operationId: describe
+      x-permission: public
       tags: [operation]
       summary: This description
       security: []
@@ -4950,6 +5336,7 @@ paths:
     servers: [{url: /}]
     get:
       operationId: webUi
+      x-permission: public
       tags: [operation]
       summary: The web UI
       security: []
@@ -5300,7 +5687,7 @@ components:
               code: {const: last_admin}
     Changed:
       description: |
-        `changed`: somebody changed the message first, and `message` is what it is now. `deleted`: it is gone.
+        `changed`: the message was changed first, and `message` is its current state (omitted without the `read` right). `deleted`: it is gone.
       content:
         application/problem+json:
           schema:
@@ -6583,6 +6970,9 @@ components:
               display_name:
                 oneOf: [{$ref: "#/components/schemas/DisplayName"}, {type: "null"}]
               external_id: {$ref: "#/components/schemas/ExternalId"}
+        reject_existing:
+          type: [boolean, "null"]
+          description: If true, an existing username is 409 unless the `external_id` is already known. The default is false.
     ExternalId:
       description: |
         An id that the application has for it. What has it already is returned, with the new name, and nothing is made twice.
@@ -6805,6 +7195,9 @@ components:
         used_at:
           $ref: "#/components/schemas/Timestamp"
           description: When it asked last, to the hour; absent for never.
+        expires_at:
+          $ref: "#/components/schemas/Timestamp"
+          description: Present if it was created with a token from `POST /admin/tokens`.
     AddedAssistant:
       type: object
       required: [assistant_id, name, token, url, created_at]
@@ -6814,6 +7207,7 @@ components:
         token: {type: string}
         url: {type: string, description: Where it is good.}
         created_at: {$ref: "#/components/schemas/Timestamp"}
+        expires_at: {$ref: "#/components/schemas/Timestamp"}
     Assistants:
       type: object
       required: [assistants]
@@ -7241,6 +7635,36 @@ components:
           type: array
           maxItems: 200
           items: {$ref: "#/components/schemas/SignIn"}
+    CredentialPage:
+      type: object
+      required: [credentials]
+      properties:
+        credentials:
+          type: array
+          maxItems: 200
+          items:
+            type: object
+            required: [credential_id, kind, created_at]
+            properties:
+              credential_id: {$ref: "#/components/schemas/Id"}
+              kind:
+                type: string
+                description: |
+                  `session`, `access_token`, `mcp_token`, `bot_token`, `invitation`, `password_reset`, `incoming_webhook` or
+                  `outgoing_webhook`. Later versions may add more.
+              name:
+                type: string
+                description: The client of a session, the invited address, the host of an outgoing webhook, or the name chosen at creation.
+              room_id:
+                $ref: "#/components/schemas/Id"
+                description: The room of a webhook.
+              issued_by:
+                $ref: "#/components/schemas/Id"
+                description: The administrator who issued it for this user.
+              created_at: {$ref: "#/components/schemas/Timestamp"}
+              expires_at: {$ref: "#/components/schemas/Timestamp"}
+              last_used_at: {$ref: "#/components/schemas/Timestamp"}
+        next_cursor: {type: string, description: Absent on the last page.}
     PeoplePreview:
       type: object
       required: [encoding, people]
@@ -7286,7 +7710,8 @@ components:
             `identity_linked`, `identity_removed`, `second_step_on`, `second_step_off`, `recovery_code_used`,
             `passkey_added`, `passkey_removed`, `sign_in_refused`, `mail_refused`, `sign_in_ended`, `webhook_made`,
             `webhook_ended`, `assistant_added`, `assistant_removed`, `listener_added`, `listener_confirmed`,
-            `listener_removed`, `rooms_exported`, `bot_added`, `bot_changed`, `bot_renewed`, `bot_removed`; later versions may know more.
+            `listener_removed`, `rooms_exported`, `bot_added`, `bot_changed`, `bot_renewed`, `bot_removed`,
+            `user_created`, `import_started`, `token_issued`, `credential_revoked`; later versions may know more.
         target: {type: string, description: "The id of what it was done to, else a name; empty for the server."}
         address: {type: string, description: "Of the client; empty for the server's own machine."}
         detail: {type: string, description: "More about it, for people."}

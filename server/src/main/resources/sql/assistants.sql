@@ -2,15 +2,16 @@
 
 -- name: insert_assistant
 -- Unless the person has :most.
-INSERT INTO assistant_tokens (token_id, hash, user_id, name, created_at)
-SELECT :token_id, :hash, :user_id, :name, :now
+INSERT INTO assistant_tokens (token_id, hash, user_id, name, created_at, issuer, expires_at)
+SELECT :token_id, :hash, :user_id, :name, :now, :issuer, :expires_at
 WHERE (SELECT count(*) FROM assistant_tokens WHERE user_id = :user_id) < :most
 
 -- name: list_assistants
-SELECT token_id, user_id, name, created_at, used_at FROM assistant_tokens WHERE user_id = :user_id ORDER BY token_id
+SELECT token_id, user_id, name, created_at, used_at, issuer, expires_at FROM assistant_tokens WHERE user_id = :user_id ORDER BY token_id
 
 -- name: find_assistant
-SELECT t.token_id, t.user_id, t.name, t.created_at, t.used_at FROM assistant_tokens t JOIN users u ON u.user_id = t.user_id
+SELECT t.token_id, t.user_id, t.name, t.created_at, t.used_at, t.issuer, t.expires_at
+FROM assistant_tokens t JOIN users u ON u.user_id = t.user_id
 WHERE t.hash = :hash AND NOT u.deactivated AND NOT u.former
 
 -- name: use_assistant

@@ -1,8 +1,8 @@
 -- What administrators did, and who was refused.
 
--- name: add_entry
+-- name: add_entries
 INSERT INTO audit_log (at, user_id, application, action, target, address, detail)
-VALUES (:now, :user_id, :application, :action, :target, :address, :detail)
+SELECT :now, :user_id, :application, :action, target, :address, :detail FROM unnest(:targets::text[]) AS target
 
 -- name: entries
 -- The newest first; :before is the number of the last one of the page before, or the highest there is.

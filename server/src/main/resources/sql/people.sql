@@ -34,19 +34,14 @@ FROM users u WHERE u.user_id = :user_id AND NOT u.former FOR NO KEY UPDATE OF u
 -- name: change_person
 UPDATE users SET email = :email, is_admin = :is_admin, deactivated = :deactivated WHERE user_id = :user_id
 
--- name: shut_out
--- Who is deactivated is notified nowhere, and nothing that they gave out or were given opens anything.
-WITH codes_gone AS (DELETE FROM codes WHERE user_id = :user_id),
-  sign_ins_ended AS (UPDATE refresh_families SET revoked_at = :now WHERE user_id = :user_id AND revoked_at IS NULL)
-DELETE FROM push_devices WHERE user_id = :user_id
-
 -- name: standings_since
-SELECT u.user_id, u.deactivated, u.is_admin, b.rights, u.standing_at
+SELECT u.user_id, u.deactivated, u.is_admin, b.rights, u.standing_at, u.is_bot, u.credential_epoch, u.kept_credential
 FROM users u LEFT JOIN bots b ON b.user_id = u.user_id WHERE u.standing_at >= :time
 
--- name: standing_of_user
-SELECT u.user_id, u.deactivated, u.is_admin, b.rights, coalesce(u.standing_at, u.created_at)
-FROM users u LEFT JOIN bots b ON b.user_id = u.user_id WHERE u.user_id = :user_id
+-- name: standings_of_users
+SELECT u.user_id, u.deactivated, u.is_admin, b.rights, coalesce(u.standing_at, u.created_at), u.is_bot, u.credential_epoch,
+  u.kept_credential
+FROM users u LEFT JOIN bots b ON b.user_id = u.user_id WHERE u.user_id = ANY (:user_ids) AND (:with_former OR NOT u.former)
 
 -- name: lock_user
 SELECT former FROM users WHERE user_id = :user_id FOR UPDATE
@@ -65,13 +60,11 @@ WHERE user_id = :user_id
 
 -- name: forget_traces
 -- Where they signed in from, what they wanted to hear of, what they kept, and what the audit log knows of them besides what they did.
-WITH codes_gone AS (DELETE FROM codes WHERE user_id = :user_id),
-  sign_ins_gone AS (DELETE FROM refresh_families WHERE user_id = :user_id),
+WITH sign_ins_gone AS (DELETE FROM refresh_families WHERE user_id = :user_id),
   identities_gone AS (DELETE FROM identities WHERE user_id = :user_id),
   expected_gone AS (DELETE FROM expected_identities WHERE user_id = :user_id),
   passkeys_gone AS (DELETE FROM passkeys WHERE user_id = :user_id),
   second_step_gone AS (DELETE FROM second_steps WHERE user_id = :user_id),
-  devices_gone AS (DELETE FROM push_devices WHERE user_id = :user_id),
   wishes_gone AS (DELETE FROM notification_settings WHERE user_id = :user_id),
   cursors_gone AS (DELETE FROM device_cursors WHERE user_id = :user_id),
   saved_gone AS (DELETE FROM saved_messages WHERE user_id = :user_id),

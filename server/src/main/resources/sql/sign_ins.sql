@@ -1,10 +1,10 @@
 -- Sign-ins ("families") and their refresh tokens.
 
 -- name: insert_family
--- Not for programs, nor for who is deactivated; waits for whoever is just doing that.
+-- Not for a bot or a deactivated user, nor if the credentials were revoked after :epoch; waits for a transaction that does so.
 INSERT INTO refresh_families (family_id, user_id, device_id, client, network, created_at)
 SELECT :family_id, user_id, :device_id, :client, :network, :now FROM users
-WHERE user_id = :user_id AND NOT deactivated AND NOT is_bot FOR SHARE
+WHERE user_id = :user_id AND NOT deactivated AND NOT is_bot AND credential_epoch <= :epoch FOR SHARE
 
 -- name: insert_refresh_token
 INSERT INTO refresh_tokens (hash, family_id, expires_at) VALUES (:hash, :family_id, :expires_at)
@@ -46,15 +46,13 @@ LIMIT 200
 -- name: revoke_sign_in
 UPDATE refresh_families SET revoked_at = :now WHERE user_id = :user_id AND family_id = :family_id AND revoked_at IS NULL
 
--- name: revoke_sign_ins
--- All but :family_id.
-UPDATE refresh_families SET revoked_at = :now WHERE user_id = :user_id AND family_id <> :family_id AND revoked_at IS NULL
-
 -- name: revoked_since
--- Sign-ins, and tokens of bots.
+-- Sessions, bot tokens and recorded access tokens. The last are returned until they expire, with that time.
 SELECT family_id, revoked_at FROM refresh_families WHERE revoked_at >= :time
 UNION ALL
 SELECT token_id, ended_at FROM bot_tokens WHERE ended_at >= :time
+UNION ALL
+SELECT token_id, expires_at FROM issued_tokens WHERE revoked AND expires_at >= :time
 
 -- name: has_signed_in_from
 SELECT EXISTS (SELECT FROM users u JOIN refresh_families f ON f.user_id = u.user_id

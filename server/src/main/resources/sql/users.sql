@@ -37,7 +37,7 @@ SELECT user_id, username, display_name, is_admin, created_at FROM users WHERE us
 
 -- name: find_credentials
 -- Of who is deactivated as of somebody without a password.
-SELECT user_id, username, display_name, is_admin, created_at, CASE WHEN NOT deactivated THEN password_hash END
+SELECT user_id, username, display_name, is_admin, created_at, CASE WHEN NOT deactivated THEN password_hash END, credential_epoch
 FROM users WHERE username_key = :username
 
 -- name: users_beginning

@@ -12,12 +12,14 @@ import org.slf4j.LoggerFactory;
 public final class LogLines implements AutoCloseable {
 
   private final Queue<String> lines = new ConcurrentLinkedQueue<>();
+  private final Queue<String> fields = new ConcurrentLinkedQueue<>();
   private final Logger logger = (Logger) LoggerFactory.getLogger("io.kodama");
   private final AppenderBase<ILoggingEvent> appender =
       new AppenderBase<>() {
         @Override
         protected void append(ILoggingEvent event) {
           lines.add(event.getFormattedMessage());
+          fields.add(String.valueOf(event.getKeyValuePairs()));
         }
       };
 
@@ -29,6 +31,11 @@ public final class LogLines implements AutoCloseable {
 
   public List<String> all() {
     return List.copyOf(lines);
+  }
+
+  /** All messages and their structured fields as one text. */
+  public String everything() {
+    return lines + " " + fields;
   }
 
   @Override

@@ -59,4 +59,10 @@ final class AccountLog {
       case Caller.Anonymous _ -> "nobody";
     };
   }
+
+  static void provisioned(int accounts) {
+    if (accounts > 0) {
+      LOG.info("new accounts made by an application: {}", accounts);
+    }
+  }
 }

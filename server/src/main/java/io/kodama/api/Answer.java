@@ -1,6 +1,7 @@
 package io.kodama.api;
 
 import io.kodama.files.Source;
+import io.kodama.message.UserId;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -54,8 +55,9 @@ record Answer(int status, @Nullable Object body, Map<String, String> headers) {
    *
    * @param from the first byte
    * @param length how many follow
+   * @param reader the user who downloads it
    */
-  record FilePart(Source file, long from, long length, String contentType) {}
+  record FilePart(Source file, long from, long length, String contentType, UserId reader) {}
 
   static Answer ok(Object body) {
     return new Answer(200, body);

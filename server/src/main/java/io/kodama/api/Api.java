@@ -114,7 +114,7 @@ public final class Api {
             .endpoints());
     endpoints.addAll(
         new LetterRoutes(ports.people(), invites, signInLimits, limits, clock).endpoints());
-    endpoints.addAll(new SignInRoutes(auth.accounts(), proof, limits).endpoints());
+    endpoints.addAll(new SignInRoutes(auth, proof, limits).endpoints());
     endpoints.addAll(new UserRoutes(ports, views, limits, clock).endpoints());
     endpoints.addAll(new PictureRoutes(ports.profiles(), limits).endpoints());
     endpoints.addAll(
@@ -131,8 +131,9 @@ public final class Api {
     endpoints.addAll(new EventRoutes(ports.rooms(), access).endpoints());
     Sending sending = new Sending(ports, limits, settings.receiptTimeout());
     endpoints.addAll(new MessageRoutes(sending, ports.profiles()).endpoints());
-    endpoints.addAll(
-        new WebhookRoutes(ports, access, announcements, news, sending, links, clock).endpoints());
+    WebhookRoutes webhooks =
+        new WebhookRoutes(ports, access, announcements, news, sending, links, clock);
+    endpoints.addAll(webhooks.endpoints());
     endpoints.addAll(new ProgramRoutes(ports, access, sending, changes, limits, clock).endpoints());
     endpoints.addAll(
         new BotRoutes(ports.people().bots(), ports.rooms(), arrivals, clock).endpoints());
@@ -156,11 +157,18 @@ public final class Api {
     endpoints.addAll(
         new ListenerRoutes(ports.people().listeners(), access, ids, clock).endpoints());
     endpoints.addAll(
-        new MoveRoutes(ports.moves(), access, ports.files().links(), ports.people().audit(), clock)
+        new MoveRoutes(
+                ports.moves(),
+                access,
+                ports.files().links(),
+                authentication,
+                ports.people().audit(),
+                clock)
             .endpoints());
     ExternalIds externalIds = new ExternalIds(ports.externalIds());
+    endpoints.addAll(new ProvisioningRoutes(ports.users(), externalIds, ids, clock).endpoints());
     endpoints.addAll(
-        new AdminRoutes(ports.users(), externalIds, auth.accounts(), settings.accessTtl(), clock)
+        new AdminRoutes(ports.users(), auth.credentials(), settings.accessTtl(), clock)
             .endpoints());
     endpoints.addAll(
         new AdminRoomRoutes(
@@ -175,8 +183,10 @@ public final class Api {
     endpoints.addAll(
         new PeopleRoutes(ports.people(), ports.presence(), arrivals, links, clock).endpoints());
     endpoints.addAll(new RosterRoutes(ports.people().people()).endpoints());
+    endpoints.addAll(new PersonSignInRoutes(auth, ports.people().audit(), clock).endpoints());
     endpoints.addAll(
-        new PersonSignInRoutes(auth.accounts(), ports.people().audit(), clock).endpoints());
+        new CredentialRoutes(auth.credentials(), webhooks, ports.people().listeners(), clock)
+            .endpoints());
     endpoints.addAll(new PersonIdentityRoutes(auth, ports.users()).endpoints());
     endpoints.addAll(new AuditRoutes(ports.people().audit()).endpoints());
     endpoints.addAll(new HoldRoutes(ports, clock).endpoints());

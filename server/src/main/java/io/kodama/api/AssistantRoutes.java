@@ -12,6 +12,7 @@ import io.kodama.message.UserId;
 import io.kodama.runtime.Version;
 import io.kodama.store.AssistantStore;
 import io.kodama.store.AssistantStore.Assistant;
+import io.kodama.store.Credential;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -61,7 +62,8 @@ final class AssistantRoutes {
       @Nullable String token,
       @Nullable String url,
       Instant createdAt,
-      @Nullable Instant usedAt) {
+      @Nullable Instant usedAt,
+      @Nullable Instant expiresAt) {
 
     static AssistantView of(Assistant assistant, @Nullable String token, @Nullable String url) {
       return new AssistantView(
@@ -70,7 +72,8 @@ final class AssistantRoutes {
           token,
           url,
           assistant.createdAt(),
-          assistant.usedAt());
+          assistant.usedAt(),
+          assistant.expiresAt());
     }
   }
 
@@ -87,7 +90,7 @@ final class AssistantRoutes {
   private Answer add(Call call) {
     String name = Fields.displayName(Fields.required(call.body(Wanted.class).name(), "name"));
     return assistants
-        .add(call.userId(), name, call.actor())
+        .add(call.userId(), name, call.person().expiresAt(), call.actor())
         .map(one -> AssistantView.of(one.assistant(), one.token(), links.at(call, PATH)))
         .map(Answer::created)
         .orElseThrow(
@@ -120,7 +123,7 @@ final class AssistantRoutes {
             .orElseThrow(() -> Problem.of(Code.UNAUTHENTICATED, "send the token of an assistant"));
     Call inTheirName =
         new Call(
-            new Caller.Person(person, null, 0, false),
+            new Caller.Person(person, null, false, true, Credential.NONE, null, null),
             call.address(),
             call.client(),
             call.server(),

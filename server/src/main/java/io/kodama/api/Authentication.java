@@ -5,15 +5,20 @@ import io.kodama.auth.AccessTokens;
 import io.kodama.auth.AccessTokens.Verified;
 import io.kodama.auth.ApiKeys;
 import io.kodama.message.UserId;
+import io.kodama.store.Credential;
+import io.kodama.store.Credential.Holder;
+import io.kodama.store.Standing;
 import io.kodama.store.TokenStore.Right;
 import io.kodama.store.UserStore;
 import io.kodama.store.UserStore.User;
+import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out who asks, and whether they may. Thread-safe; may block on the store for API keys. */
+/** Authenticates callers and checks their permissions. Thread-safe; may block on the database. */
 final class Authentication {
 
   /** Names the user in whose name an application calls. */
@@ -43,9 +48,24 @@ final class Authentication {
     return switch (permission.callers()) {
       case ANYONE -> key.isPresent() ? key.get() : new Caller.Anonymous();
       case USERS, USERS_AND_BOTS ->
-          key.isPresent() ? onBehalfOf(headers.get(IN_NAME_OF)) : user(authorization, permission);
+          key.isPresent()
+              ? onBehalfOf(key.get(), headers.get(IN_NAME_OF), permission)
+              : user(authorization, permission);
       case ADMINISTRATORS -> key.isPresent() ? key.get() : administrator(authorization, permission);
     };
+  }
+
+  /** Whether the credential in a signed link is still valid and may read. */
+  boolean mayRead(Credential link) {
+    Holder owner = link.owner();
+    return !tokens.isRevoked(link) && (owner == null || tokens.keeps(owner.userId(), Right.READ));
+  }
+
+  /** Whether the credential in a signed link is still that of an administrator or an API key. */
+  boolean mayAdminister(Credential link) {
+    Holder owner = link.owner();
+    return !tokens.isRevoked(link)
+        && (owner == null || users.find(owner.userId()).filter(User::admin).isPresent());
   }
 
   private static void require(Permission permission, Set<Right> rights, String holder) {
@@ -66,18 +86,29 @@ final class Authentication {
   }
 
   /** The user that an API key acts for, without administrator rights. */
-  private Caller onBehalfOf(@Nullable String id) {
+  private Caller onBehalfOf(Caller.Application key, @Nullable String id, Permission permission) {
     if (id == null) {
       throw Problem.notAllowed(
           "this operation needs a user; with an API key, send the user's id in " + IN_NAME_OF);
     }
     UserId userId = UserId.parse(id).orElseThrow(() -> Problem.invalid(IN_NAME_OF + " is no user"));
-    User user =
-        users
-            .find(userId)
-            .filter(found -> !found.isFormer() && !tokens.isRevoked(userId, 0))
-            .orElseThrow(() -> Problem.invalid(IN_NAME_OF + " is no user who can be spoken for"));
-    return new Caller.Person(user.userId(), null, 0, false);
+    Standing user =
+        users.standings(List.of(userId)).stream()
+            .filter(found -> !found.deactivated())
+            .findAny()
+            .orElseThrow(() -> Problem.invalid(IN_NAME_OF + " is not the id of an active user"));
+    if (user.bot()) {
+      requireOfBot(permission, user.rights());
+    }
+    Credential credential = key.credential().withOwner(new Holder(userId, user.epoch(), 0));
+    return new Caller.Person(
+        userId,
+        null,
+        false,
+        key.rights().contains(Right.READ) && user.rights().contains(Right.READ),
+        credential,
+        null,
+        key);
   }
 
   private Caller administrator(@Nullable String authorization, Permission permission) {
@@ -98,7 +129,16 @@ final class Authentication {
         if (valid.botRights() != null) {
           requireOfBot(permission, valid.botRights());
         }
-        yield new Caller.Person(valid.userId(), valid.deviceId(), valid.signInId(), valid.admin());
+        Credential credential = valid.credential();
+        Instant expiresAt = credential.sessionId() == 0 ? valid.expiresAt() : null;
+        yield new Caller.Person(
+            valid.userId(),
+            valid.deviceId(),
+            valid.admin(),
+            valid.may(Right.READ),
+            credential,
+            expiresAt,
+            null);
       }
       case Verified.Invalid(AccessTokens.Reason reason) ->
           throw switch (reason) {
@@ -115,7 +155,10 @@ final class Authentication {
         ? Optional.empty()
         : apiKeys
             .verify(token)
-            .map(holder -> new Caller.Application(holder.name(), holder.rights()));
+            .map(
+                holder ->
+                    new Caller.Application(
+                        holder.name(), holder.rights(), Credential.ofApiKey(holder.id())));
   }
 
   static @Nullable String token(@Nullable String authorization) {
@@ -124,7 +167,7 @@ final class Authentication {
         : null;
   }
 
-  private static Problem unauthenticated() {
+  static Problem unauthenticated() {
     return Problem.of(Code.UNAUTHENTICATED, "send Authorization: Bearer with a valid access token");
   }
 }

@@ -53,9 +53,13 @@ record Call(
   /** The same, for the audit log. */
   Actor actor() {
     return switch (caller) {
-      case Caller.Person person -> new Actor(person.userId(), null, clientAddress());
+      case Caller.Person person -> {
+        Caller.Application key = person.application();
+        String keyName = key == null ? null : key.keyName();
+        yield new Actor(person.userId(), keyName, clientAddress(), person.credential());
+      }
       case Caller.Application application ->
-          new Actor(null, application.keyName(), clientAddress());
+          new Actor(null, application.keyName(), clientAddress(), application.credential());
       case Caller.Anonymous _ -> new Actor(null, null, clientAddress());
     };
   }

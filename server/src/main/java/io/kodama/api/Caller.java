@@ -2,30 +2,51 @@ package io.kodama.api;
 
 import io.kodama.message.DeviceId;
 import io.kodama.message.UserId;
+import io.kodama.store.Credential;
 import io.kodama.store.TokenStore.Right;
+import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Who asks. */
+/** The authenticated caller of a request. */
 sealed interface Caller {
 
-  /** Somebody without a token. */
-  record Anonymous() implements Caller {}
+  /** What the caller authenticated with. Links and tokens that it obtains depend on this. */
+  Credential credential();
+
+  /** A caller without a token. */
+  record Anonymous() implements Caller {
+    @Override
+    public Credential credential() {
+      return Credential.NONE;
+    }
+  }
 
   /**
-   * A user.
+   * A user or a bot.
    *
-   * @param deviceId null when the token is good for any device
-   * @param signInId what the token came of; 0 for none
+   * @param deviceId null if the token is valid for any device
+   * @param expiresAt when the caller's access ends; null if it can be renewed or does not expire
+   * @param mayRead false for an API key or a bot without the read right, whose responses must not
+   *     contain messages that it did not write
+   * @param application the API key that acts for the user; null for the user's own token
    */
-  record Person(UserId userId, @Nullable DeviceId deviceId, long signInId, boolean admin)
-      implements Caller {}
+  record Person(
+      UserId userId,
+      @Nullable DeviceId deviceId,
+      boolean admin,
+      boolean mayRead,
+      Credential credential,
+      @Nullable Instant expiresAt,
+      @Nullable Application application)
+      implements Caller {
 
-  /**
-   * The backend of an application that embeds chat.
-   *
-   * @param keyName the name of its API key
-   * @param rights what that may do
-   */
-  record Application(String keyName, Set<Right> rights) implements Caller {}
+    /** The id of the caller's session; 0 for any other credential. */
+    long signInId() {
+      return credential.sessionId();
+    }
+  }
+
+  /** The backend of an application, authenticated by an API key. */
+  record Application(String keyName, Set<Right> rights, Credential credential) implements Caller {}
 }

@@ -54,8 +54,15 @@ final class ChangeRoutes {
     Edited body = call.body(Edited.class);
     String content = content(Objects.requireNonNullElse(body.content(), ""));
     Long rev = body.rev() == null ? null : Fields.seq(body.rev(), "rev");
-    Message message = changes.make(place(call), call.seqInPath(), new Change.Edit(content, rev));
-    return Answer.ok(store.seenBy(call.userId(), List.of(message)).getFirst());
+    try {
+      Message message = changes.make(place(call), call.seqInPath(), new Change.Edit(content, rev));
+      return Answer.ok(store.seenBy(call.userId(), List.of(message)).getFirst());
+    } catch (Problem problem) {
+      // A conflict includes the current message, which requires the read right.
+      throw problem.code() == Code.CHANGED && !call.person().mayRead()
+          ? Problem.of(Code.CHANGED, problem.detail())
+          : problem;
+    }
   }
 
   /** How long it may be, and whether there has to be any, depends on the message. */

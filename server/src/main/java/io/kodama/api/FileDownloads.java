@@ -7,6 +7,7 @@ import io.kodama.files.Source;
 import io.kodama.media.ContentType;
 import io.kodama.message.FileId;
 import io.kodama.message.UserId;
+import io.kodama.store.Credential;
 import io.kodama.store.FileStore.Found;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -57,7 +58,8 @@ final class FileDownloads {
 
   private Answer show(Call call) {
     FileId file = FileRoutes.fileInPath(call);
-    Found found = files.store().find(file, reader(call, file)).orElseThrow(FileRoutes::absent);
+    UserId reader = reader(call, file);
+    Found found = files.store().find(file, reader).orElseThrow(FileRoutes::absent);
     FileVault vault = files.kept().orElseThrow(FileRoutes::absent).vault();
     Long preview = call.number("preview");
     try {
@@ -69,7 +71,10 @@ final class FileDownloads {
       String type = preview == null ? found.file().contentType() : PREVIEW_TYPE;
       return elsewhere(call, source, type, found)
           .orElseGet(
-              () -> preview == null ? part(call, found, source) : preview(source, preview, found));
+              () ->
+                  preview == null
+                      ? part(call, found, source, reader)
+                      : preview(source, preview, found, reader));
     } catch (IOException e) {
       LOG.atWarn().setCause(e).log("a file cannot be read");
       throw away();
@@ -81,7 +86,7 @@ final class FileDownloads {
    * token would take it along.
    */
   private static Optional<Answer> elsewhere(Call call, Source source, String type, Found found) {
-    if (call.text("key") == null || !(source instanceof Source.Remote remote)) {
+    if (call.query().get("key") == null || !(source instanceof Source.Remote remote)) {
       return Optional.empty();
     }
     return remote
@@ -100,12 +105,16 @@ final class FileDownloads {
   }
 
   private UserId reader(Call call, FileId file) {
-    String key = call.text("key");
+    String key = call.query().get("key");
     if (key != null) {
       return files
           .links()
           .verify(file, key)
-          .orElseThrow(() -> Problem.notAllowed("this link is over; ask for another"));
+          .filter(authentication::mayRead)
+          .map(Credential::owner)
+          .map(Credential.Holder::userId)
+          .orElseThrow(
+              () -> Problem.notAllowed("this link has expired or was revoked; request a new one"));
     }
     return switch (authentication.admit(call.headers(), Permission.READ)) {
       case Caller.Person person -> person.userId();
@@ -113,14 +122,14 @@ final class FileDownloads {
     };
   }
 
-  private static Answer preview(Source file, long width, Found found) {
+  private static Answer preview(Source file, long width, Found found, UserId reader) {
     return new Answer(
         200,
-        new FilePart(file, 0, file.size(), PREVIEW_TYPE),
+        new FilePart(file, 0, file.size(), PREVIEW_TYPE, reader),
         headers(found, PREVIEW_TYPE, '"' + text(found.sha256()) + "-" + width + '"'));
   }
 
-  private static Answer part(Call call, Found found, Source file) {
+  private static Answer part(Call call, Found found, Source file, UserId reader) {
     long size = file.size();
     String type = found.file().contentType();
     String tag = '"' + text(found.sha256()) + '"';
@@ -142,7 +151,10 @@ final class FileDownloads {
       status = 206;
     }
     Answer answer =
-        new Answer(status, new FilePart(file, from, length, told(type)), headers(found, type, tag));
+        new Answer(
+            status,
+            new FilePart(file, from, length, told(type), reader),
+            headers(found, type, tag));
     return status == 206
         ? answer.with("Content-Range", "bytes %d-%d/%d".formatted(from, from + length - 1, size))
         : answer;

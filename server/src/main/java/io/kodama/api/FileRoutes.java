@@ -14,6 +14,7 @@ import io.kodama.message.Attachment;
 import io.kodama.message.FileId;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
+import io.kodama.store.Credential;
 import io.kodama.store.FileFigureStore.Held;
 import io.kodama.store.FileStore.Removal;
 import io.kodama.store.FileStore.Sent;
@@ -182,13 +183,17 @@ final class FileRoutes {
     return Answer.ok(
         new Linked(
             files.store().visible(wanted, call.userId()).stream()
-                .map(file -> link(file, call.userId(), end))
+                .map(file -> link(file, call.caller().credential(), end))
                 .toList()));
   }
 
-  private Link link(Attachment file, UserId user, Instant end) {
+  private Link link(Attachment file, Credential credential, Instant end) {
     String url =
-        Api.BASE + "/files/" + file.fileId() + "?key=" + files.links().sign(file.fileId(), user);
+        Api.BASE
+            + "/files/"
+            + file.fileId()
+            + "?key="
+            + files.links().sign(file.fileId(), credential);
     return new Link(
         file.fileId(),
         url,

@@ -23,6 +23,7 @@ import io.kodama.store.Admission;
 import io.kodama.store.IdentityStore.Given;
 import io.kodama.store.IdentityStore.Identity;
 import io.kodama.store.IdentityStore.Link;
+import io.kodama.store.UserStore.User;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -179,10 +180,9 @@ final class IdentityRoutes {
   }
 
   private Confirmed confirmed(OutsideAccount account) {
-    String identity = identities.ticket(account);
-    return identities
-        .find(account)
-        .map(Link::user)
+    Optional<User> linked = identities.find(account).map(Link::user);
+    String identity = identities.ticket(account, linked.map(User::userId).orElse(null));
+    return linked
         .map(user -> new Confirmed(identity, true, user.username(), user.displayName()))
         .orElseGet(() -> new Confirmed(identity, false, account.username(), account.displayName()));
   }

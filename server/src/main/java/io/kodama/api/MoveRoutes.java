@@ -10,7 +10,6 @@ import io.kodama.api.Moves.Export;
 import io.kodama.api.Moves.Kind;
 import io.kodama.attachments.FileLinks;
 import io.kodama.message.RoomId;
-import io.kodama.message.UserId;
 import io.kodama.store.AuditStore;
 import io.kodama.store.AuditStore.Action;
 import io.kodama.store.ImportStore.Run;
@@ -37,14 +36,21 @@ final class MoveRoutes {
   private final Moves moves;
   private final RoomAccess access;
   private final FileLinks links;
+  private final Authentication authentication;
   private final AuditStore audit;
   private final InstantSource clock;
 
   MoveRoutes(
-      Moves moves, RoomAccess access, FileLinks links, AuditStore audit, InstantSource clock) {
+      Moves moves,
+      RoomAccess access,
+      FileLinks links,
+      Authentication authentication,
+      AuditStore audit,
+      InstantSource clock) {
     this.moves = moves;
     this.access = access;
     this.links = links;
+    this.authentication = authentication;
     this.audit = audit;
     this.clock = clock;
   }
@@ -73,6 +79,9 @@ final class MoveRoutes {
     String name = Objects.requireNonNullElse(call.text("name"), "export");
     try {
       long id = moves.begin(file, name, call.flag("dry_run"), zone(call));
+      if (!call.flag("dry_run")) {
+        audit.add(call.actor(), Action.IMPORT_STARTED, Long.toString(id), clock.instant());
+      }
       return Answer.accepted(RunView.of(moves.found(id).orElseThrow()));
     } catch (IOException e) {
       throw Problem.busy("the file cannot be kept for the moment", RETRY);
@@ -130,9 +139,7 @@ final class MoveRoutes {
   private Answer prepare(Call call) {
     long id = moves.prepare(kind(Objects.requireNonNullElse(call.text("format"), "kodama")));
     audit.add(call.actor(), Action.ROOMS_EXPORTED, "", clock.instant());
-    UserId user = call.actor().userId();
-    // A link is somebody's; who is no person has one of nobody's.
-    String key = links.sign(subject(id), user == null ? new UserId(id) : user);
+    String key = links.sign(subject(id), call.caller().credential());
     String url = "%s/exports/%d?key=%s".formatted(Api.BASE, id, key);
     return Answer.created(ExportView.of(id, export(id), url));
   }
@@ -153,8 +160,8 @@ final class MoveRoutes {
   /** For a browser, which saves it as it comes and sends no token. */
   private Answer takeAll(Call call) {
     long id = call.idInPath("export_id");
-    String key = Objects.requireNonNullElse(call.text("key"), "");
-    if (links.verify(subject(id), key).isEmpty()) {
+    String key = call.query().getOrDefault("key", "");
+    if (links.verify(subject(id), key).filter(authentication::mayAdminister).isEmpty()) {
       throw Problem.notFound("export");
     }
     Export export = export(id);

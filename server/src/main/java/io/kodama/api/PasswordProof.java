@@ -48,7 +48,7 @@ final class PasswordProof {
       return false;
     }
     if (passkeys.of(user).isEmpty()) {
-      return !identities.of(user).isEmpty();
+      return call.person().signInId() != 0 && !identities.of(user).isEmpty();
     }
     Proof proof = call.body(Proof.class);
     boolean shown =

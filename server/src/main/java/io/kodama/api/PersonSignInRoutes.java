@@ -6,9 +6,11 @@ import static io.kodama.api.Permission.ADMIN_READ;
 import io.kodama.api.SignInRoutes.SignInView;
 import io.kodama.api.SignInRoutes.SignIns;
 import io.kodama.auth.Accounts;
+import io.kodama.auth.CredentialRegistry;
 import io.kodama.message.UserId;
 import io.kodama.store.AuditStore;
 import io.kodama.store.AuditStore.Action;
+import io.kodama.store.Credential;
 import java.time.InstantSource;
 import java.util.List;
 
@@ -19,11 +21,13 @@ final class PersonSignInRoutes {
   private static final long NONE = 0;
 
   private final Accounts accounts;
+  private final CredentialRegistry credentials;
   private final AuditStore audit;
   private final InstantSource clock;
 
-  PersonSignInRoutes(Accounts accounts, AuditStore audit, InstantSource clock) {
-    this.accounts = accounts;
+  PersonSignInRoutes(ApiAuth auth, AuditStore audit, InstantSource clock) {
+    this.accounts = auth.accounts();
+    this.credentials = auth.credentials();
     this.audit = audit;
     this.clock = clock;
   }
@@ -45,9 +49,8 @@ final class PersonSignInRoutes {
   }
 
   private Answer endAll(Call call) {
-    UserId user = call.userInPath();
-    accounts.signOutElsewhere(user, NONE);
-    return noted(call, user);
+    credentials.revokeAll(call.userInPath(), Credential.NONE, call.actor());
+    return Answer.done();
   }
 
   private Answer end(Call call) {
@@ -55,10 +58,6 @@ final class PersonSignInRoutes {
     if (!accounts.signOut(user, call.idInPath("sign_in_id"))) {
       throw Problem.notFound("sign-in");
     }
-    return noted(call, user);
-  }
-
-  private Answer noted(Call call, UserId user) {
     audit.add(call.actor(), Action.SIGN_IN_ENDED, user.toString(), clock.instant());
     return Answer.done();
   }

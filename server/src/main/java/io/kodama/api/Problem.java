@@ -170,7 +170,11 @@ final class Problem extends RuntimeException {
   }
 
   static Problem rateLimited(Duration retryAfter) {
-    return new Problem(Code.RATE_LIMITED, "too many requests of this kind", retryAfter);
+    return rateLimited("too many requests of this kind", retryAfter);
+  }
+
+  static Problem rateLimited(String detail, Duration retryAfter) {
+    return new Problem(Code.RATE_LIMITED, detail, retryAfter);
   }
 
   Code code() {

@@ -54,7 +54,7 @@ final class RoomChangeRoutes {
     if (publishers != null) {
       care.choosePublishers(id, publishers);
     }
-    return Answer.ok(views.of(access.member(id, call.userId())));
+    return Answer.ok(views.afterChange(access.member(id, call.userId()), call.person()));
   }
 
   /** Its owner may; an administrator of the server too, who also ends rooms left without owner. */

@@ -101,7 +101,7 @@ final class RoomRoutes {
   }
 
   private RoomView viewFor(Call call, Room room) {
-    return views.of(access.member(room.roomId(), call.userId()));
+    return views.afterChange(access.member(room.roomId(), call.userId()), call.person());
   }
 
   private static List<UserId> first(List<UserId> users) {

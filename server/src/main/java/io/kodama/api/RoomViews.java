@@ -65,7 +65,26 @@ final class RoomViews {
       Instant createdAt,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean archived,
       EventsFrom eventsFrom,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UserView peer) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UserView peer) {
+
+    private RoomView withoutLastMessage() {
+      return new RoomView(
+          roomId,
+          roomType,
+          name,
+          membersCount,
+          lastSeq,
+          lastRev,
+          readSeq,
+          unread,
+          null,
+          role,
+          createdAt,
+          archived,
+          eventsFrom,
+          peer);
+    }
+  }
 
   /**
    * A user as others see them.
@@ -129,6 +148,12 @@ final class RoomViews {
                     room.lastMessage(),
                     room.directPeer() == null ? null : peers.get(room.directPeer())))
         .toList();
+  }
+
+  /** One room, in the response to a change. Without the read right it has no last message. */
+  RoomView afterChange(Membership place, Caller.Person caller) {
+    RoomView view = of(place);
+    return caller.mayRead() ? view : view.withoutLastMessage();
   }
 
   /** One room, for a member. */

@@ -5,8 +5,10 @@ import static io.kodama.api.Permission.USER_WRITE;
 
 import io.kodama.api.Problem.Code;
 import io.kodama.auth.Accounts;
+import io.kodama.auth.CredentialRegistry;
 import io.kodama.message.DeviceId;
 import io.kodama.message.UserId;
+import io.kodama.store.Credential;
 import io.kodama.store.TokenStore.SignIn;
 import java.time.Instant;
 import java.util.List;
@@ -16,11 +18,13 @@ import org.jspecify.annotations.Nullable;
 final class SignInRoutes {
 
   private final Accounts accounts;
+  private final CredentialRegistry credentials;
   private final PasswordProof proof;
   private final Limits limits;
 
-  SignInRoutes(Accounts accounts, PasswordProof proof, Limits limits) {
-    this.accounts = accounts;
+  SignInRoutes(ApiAuth auth, PasswordProof proof, Limits limits) {
+    this.accounts = auth.accounts();
+    this.credentials = auth.credentials();
     this.proof = proof;
     this.limits = limits;
   }
@@ -73,7 +77,7 @@ final class SignInRoutes {
   }
 
   private Answer endOthers(Call call) {
-    accounts.signOutElsewhere(call.userId(), call.person().signInId());
+    credentials.revokeAll(call.userId(), call.caller().credential(), call.actor());
     return Answer.done();
   }
 
@@ -90,11 +94,11 @@ final class SignInRoutes {
     String next = Fields.newPassword(body.newPassword(), "new_password");
     limits.passwordBy(call.userId());
     UserId user = call.userId();
-    long signIn = call.person().signInId();
+    Credential kept = call.caller().credential();
     boolean first = password.isEmpty() && proof.hasNone(call);
     return switch (first
-        ? accounts.choosePassword(user, next, signIn)
-        : accounts.changePassword(user, password, next, signIn)) {
+        ? accounts.choosePassword(user, next, kept)
+        : accounts.changePassword(user, password, next, kept)) {
       case CHANGED -> Answer.done();
       case WRONG_PASSWORD -> {
         AccountLog.failedChange(call);

@@ -17,6 +17,7 @@ import io.kodama.slack.EmojiNames;
 import io.kodama.slack.Names;
 import io.kodama.slack.Pressable;
 import io.kodama.slack.SlackText;
+import io.kodama.store.Actor;
 import io.kodama.store.Program;
 import io.kodama.store.RoomStore;
 import io.kodama.store.WebhookStore;
@@ -27,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -148,16 +150,19 @@ final class WebhookRoutes {
   private Answer end(Call call) {
     RoomId room = call.roomInPath();
     access.administrator(room, call.userId());
-    List<UserId> writers =
-        webhooks
-            .end(call.idInPath("webhook_id"), room, call.actor())
-            .orElseThrow(WebhookRoutes::absent);
+    revoke(call.idInPath("webhook_id"), room, call.actor());
+    return Answer.done();
+  }
+
+  /** Deletes a webhook and removes its accounts from the room. */
+  void revoke(long id, RoomId room, Actor by) {
+    List<UserId> writers = webhooks.end(id, room, by).orElseThrow(WebhookRoutes::absent);
     for (UserId writer : writers) {
+      UserId remover = Objects.requireNonNullElse(by.userId(), writer);
       announcements.removed(
-          room, writer, rooms.removeMember(room, writer, call.userId(), clock.instant()));
+          room, writer, rooms.removeMember(room, writer, remover, clock.instant()));
     }
     news.membersChanged(room);
-    return Answer.done();
   }
 
   private Answer take(Call call) {

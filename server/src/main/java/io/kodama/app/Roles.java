@@ -14,6 +14,7 @@ import io.kodama.auth.ApiKeys;
 import io.kodama.auth.Assistants;
 import io.kodama.auth.AuthStores;
 import io.kodama.auth.Bots;
+import io.kodama.auth.CredentialRegistry;
 import io.kodama.auth.Identities;
 import io.kodama.auth.Invitations;
 import io.kodama.auth.PasswordHasher;
@@ -190,7 +191,8 @@ final class Roles {
         ports.stores().users(),
         ports.stores().tokens(),
         ports.stores().resets(),
-        ports.stores().secondSteps());
+        ports.stores().secondSteps(),
+        ports.stores().credentials());
   }
 
   /** What the API reaches the rest of the system through. */
@@ -224,7 +226,7 @@ final class Roles {
             new Webhooks(ports.stores().webhooks(), ports.ids(), CLOCK),
             bots(),
             programs,
-            new Assistants(ports.stores().assistants(), ports.ids(), CLOCK),
+            new Assistants(ports.stores().assistants(), revocations, ports.ids(), CLOCK),
             ports.stores().listeners(),
             ports.stores().audit(),
             config.mail().map(_ -> ports.stores().letters())));
@@ -237,6 +239,8 @@ final class Roles {
         apiPorts,
         new ApiAuth(
             accounts,
+            new CredentialRegistry(
+                authStores(), tokens, config.auth().accessTtl(), ports.ids(), CLOCK),
             tokens,
             apiKeys,
             new SecondSteps(authStores(), tokens, config.auth(), ports.ids(), CLOCK),

@@ -10,6 +10,7 @@ import io.kodama.store.AssistantStore;
 import io.kodama.store.AuditStore;
 import io.kodama.store.BotStore;
 import io.kodama.store.ChangeStore;
+import io.kodama.store.CredentialStore;
 import io.kodama.store.CursorStore;
 import io.kodama.store.DeviceStore;
 import io.kodama.store.EmojiStore;
@@ -53,6 +54,7 @@ import io.kodama.store.postgres.PostgresAssistantStore;
 import io.kodama.store.postgres.PostgresAuditStore;
 import io.kodama.store.postgres.PostgresBotStore;
 import io.kodama.store.postgres.PostgresChangeStore;
+import io.kodama.store.postgres.PostgresCredentialStore;
 import io.kodama.store.postgres.PostgresCursorStore;
 import io.kodama.store.postgres.PostgresDatabase;
 import io.kodama.store.postgres.PostgresDeviceStore;
@@ -118,6 +120,7 @@ public record Stores(
     InviteStore invites,
     PeopleStore people,
     ResetStore resets,
+    CredentialStore credentials,
     LetterStore letters,
     AuditStore audit,
     SecondStepStore secondSteps,
@@ -201,6 +204,7 @@ public record Stores(
         new PostgresInviteStore(database),
         new PostgresPeopleStore(database),
         new PostgresResetStore(database),
+        new PostgresCredentialStore(database),
         new PostgresLetterStore(database),
         new PostgresAuditStore(database),
         new PostgresSecondStepStore(database),

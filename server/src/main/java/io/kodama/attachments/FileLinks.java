@@ -2,7 +2,7 @@ package io.kodama.attachments;
 
 import io.kodama.message.FileId;
 import io.kodama.message.Ids;
-import io.kodama.message.UserId;
+import io.kodama.store.Credential;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -17,9 +17,10 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Signed addresses of files, for pages that show them and cannot send a token. Each is one
- * person's, for one file or whatever else is to be had, and good for one to two hours: within an
- * hour it is the same, so that browsers keep what they have. Any thread.
+ * Signed URLs for pages that cannot send a token. A link is for one file or other subject, and
+ * carries the {@link Credential} that requested it, which the caller of {@link #verify} must check.
+ * It is valid for one to two hours and stays the same within an hour, so browsers can cache the
+ * file. Any thread.
  */
 public final class FileLinks {
 
@@ -51,20 +52,20 @@ public final class FileLinks {
     return Instant.ofEpochSecond((hours + 2) * HOUR.toSeconds());
   }
 
-  /** What stands in the address as {@code key}, for a file and a person. */
-  public String sign(FileId file, UserId user) {
-    return sign(file.toString(), user);
+  /** Returns the {@code key} parameter of a file's URL. */
+  public String sign(FileId file, Credential credential) {
+    return sign(file.toString(), credential);
   }
 
   /**
-   * @param subject what is to be had; no number, for that is a file
+   * @param subject what the link gives access to; not a number, which would be a file
    */
-  public String sign(String subject, UserId user) {
-    return sign(subject, user, end());
+  public String sign(String subject, Credential credential) {
+    return sign(subject, credential.encode(), end());
   }
 
-  private String sign(String subject, UserId user, Instant end) {
-    String text = user + "." + end.getEpochSecond();
+  private String sign(String subject, String credential, Instant end) {
+    String text = credential + "." + end.getEpochSecond();
     return text + "." + signature(subject + "." + text);
   }
 
@@ -81,28 +82,27 @@ public final class FileLinks {
     }
   }
 
-  /** Whose link it is; empty when it is none of this file, or over. */
-  public Optional<UserId> verify(FileId file, String signed) {
+  /** Returns the link's credential; empty if the link has expired or is not for this file. */
+  public Optional<Credential> verify(FileId file, String signed) {
     return verify(file.toString(), signed);
   }
 
-  /** The same of whatever else. */
-  public Optional<UserId> verify(String subject, String signed) {
+  /** The same for any other subject. */
+  public Optional<Credential> verify(String subject, String signed) {
     String[] parts = signed.split("\\.", 4);
     if (parts.length != 3) {
       return Optional.empty();
     }
-    Optional<UserId> user = UserId.parse(parts[0]);
     Optional<Long> seconds = Ids.parse(parts[1]);
-    if (user.isEmpty() || seconds.isEmpty() || seconds.get() > Integer.MAX_VALUE * 2L) {
+    if (seconds.isEmpty() || seconds.get() > Integer.MAX_VALUE * 2L) {
       return Optional.empty();
     }
     Instant end = Instant.ofEpochSecond(seconds.get());
     boolean isGood =
         clock.instant().isBefore(end)
             && MessageDigest.isEqual(
-                sign(subject, user.get(), end).getBytes(StandardCharsets.UTF_8),
+                sign(subject, parts[0], end).getBytes(StandardCharsets.UTF_8),
                 signed.getBytes(StandardCharsets.UTF_8));
-    return isGood ? user : Optional.empty();
+    return isGood ? Optional.of(Credential.parse(parts[0])) : Optional.empty();
   }
 }

@@ -5,6 +5,7 @@ import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.kodama.message.DeviceId;
 import io.kodama.message.UserId;
+import io.kodama.store.Credential;
 import io.kodama.store.Standing;
 import io.kodama.store.TokenStore;
 import io.kodama.store.TokenStore.Right;
@@ -13,8 +14,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Date;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +25,10 @@ import org.jspecify.annotations.Nullable;
  * store is asked. The same processes sign and verify, so a pair of keys would protect nothing and
  * cost a hundred times as much at every call; a file that has one is still good, with ES256.
  * Claims: {@code sub} the user id, {@code device_id} when bound to a device, {@code sid} the
- * sign-in it came of, if any, {@code admin} as it was then, {@code iat}, {@code exp}. Thread-safe;
- * a verification takes some microseconds and blocks for nothing, but for the token of a bot, whom
- * the store knows.
+ * session it belongs to or else {@code cred} the encoded {@link Credential}, {@code admin} and
+ * {@code bot} (a bot's rights) as they were then, {@code iat}, {@code exp}. Thread-safe; a
+ * verification takes some microseconds and blocks for nothing, but for the token of a bot, whom the
+ * store knows.
  */
 public final class AccessTokens {
 
@@ -34,6 +38,8 @@ public final class AccessTokens {
   private static final String DEVICE = "device_id";
   private static final String ADMIN = "admin";
   private static final String SIGN_IN = "sid";
+  private static final String CREDENTIAL = "cred";
+  private static final String BOT_RIGHTS = "bot";
 
   private final SigningKeys keys;
   private final Signatures signatures;
@@ -72,13 +78,7 @@ public final class AccessTokens {
   /** A token that ends with its sign-in. */
   public String issue(
       UserId user, @Nullable DeviceId device, long signInId, boolean admin, Duration ttl) {
-    Instant now = clock.instant();
-    JWTClaimsSet.Builder claims =
-        new JWTClaimsSet.Builder()
-            .subject(user.toString())
-            .claim(ADMIN, admin)
-            .issueTime(Date.from(now))
-            .expirationTime(Date.from(now.plus(ttl)));
+    JWTClaimsSet.Builder claims = claims(user, admin, ttl);
     if (device != null) {
       claims.claim(DEVICE, device.value());
     }
@@ -86,6 +86,25 @@ public final class AccessTokens {
       claims.claim(SIGN_IN, Long.toString(signInId));
     }
     return signatures.sign(claims.build());
+  }
+
+  /** A token that an administrator or an API key requested for a user. */
+  String issue(Standing user, Credential credential, Duration ttl) {
+    JWTClaimsSet.Builder claims =
+        claims(user.userId(), user.admin(), ttl).claim(CREDENTIAL, credential.encode());
+    if (user.bot()) {
+      claims.claim(BOT_RIGHTS, user.rights().stream().map(Right::name).toList());
+    }
+    return signatures.sign(claims.build());
+  }
+
+  private JWTClaimsSet.Builder claims(UserId user, boolean admin, Duration ttl) {
+    Instant now = clock.instant();
+    return new JWTClaimsSet.Builder()
+        .subject(user.toString())
+        .claim(ADMIN, admin)
+        .issueTime(Date.from(now))
+        .expirationTime(Date.from(now.plus(ttl)));
   }
 
   /** Whose token this is. Never throws for what a caller sends. */
@@ -116,26 +135,48 @@ public final class AccessTokens {
     if (!clock.instant().isBefore(expiresAt)) {
       return new Verified.Invalid(Reason.EXPIRED);
     }
-    String signIn = claims.getStringClaim(SIGN_IN);
-    long signInId = signIn == null ? 0 : Long.parseLong(signIn);
-    Standing standing = revocations.standing(user);
-    boolean deactivated = standing != null && standing.deactivated();
-    if (deactivated || revocations.has(signInId) || revocations.has(user)) {
+    Credential credential = credential(user, claims);
+    if (revocations.isRevoked(credential) || revocations.has(user)) {
       return new Verified.Invalid(Reason.REVOKED);
     }
+    Standing standing = revocations.standing(user);
     String device = claims.getStringClaim(DEVICE);
     return new Verified.Valid(
         user,
         device == null ? null : new DeviceId(device),
-        signInId,
+        credential,
         standing == null ? Boolean.TRUE.equals(claims.getBooleanClaim(ADMIN)) : standing.admin(),
-        expiresAt);
+        expiresAt,
+        botRights(standing, claims));
   }
 
-  /** Whether tokens of a user and a sign-in, which were good before, are good no more; cheap. */
-  public boolean isRevoked(UserId user, long signInId) {
-    Standing standing = revocations.standing(user);
-    return revocations.has(signInId) || (standing != null && standing.deactivated());
+  /** A token with neither claim is from an earlier release, and belongs to epoch 0. */
+  private static Credential credential(UserId user, JWTClaimsSet claims) throws ParseException {
+    String session = claims.getStringClaim(SIGN_IN);
+    if (session != null) {
+      return Credential.ofSession(user, Long.parseLong(session));
+    }
+    String encoded = claims.getStringClaim(CREDENTIAL);
+    return Credential.parse(encoded == null ? user.toString() : encoded);
+  }
+
+  private static @Nullable Set<Right> botRights(@Nullable Standing standing, JWTClaimsSet claims)
+      throws ParseException {
+    if (standing != null) {
+      return standing.bot() ? standing.rights() : null;
+    }
+    List<String> names = claims.getStringListClaim(BOT_RIGHTS);
+    return names == null ? null : names.stream().map(Right::valueOf).collect(Collectors.toSet());
+  }
+
+  /** See {@link Revocations#isRevoked}. */
+  public boolean isRevoked(Credential credential) {
+    return revocations.isRevoked(credential);
+  }
+
+  /** See {@link Revocations#refresh}. */
+  void refreshRevocations() {
+    revocations.refresh();
   }
 
   /** Whether a user still has a right that they came with; a bot's can be taken away. Cheap. */
@@ -167,27 +208,16 @@ public final class AccessTokens {
 
     /**
      * @param deviceId null when the token is good for any device
-     * @param signInId 0 when it came of none
      * @param botRights what a bot may do; null for a person
      */
     record Valid(
         UserId userId,
         @Nullable DeviceId deviceId,
-        long signInId,
+        Credential credential,
         boolean admin,
         Instant expiresAt,
         @Nullable Set<Right> botRights)
         implements Verified {
-
-      /** Of a person. */
-      public Valid(
-          UserId userId,
-          @Nullable DeviceId deviceId,
-          long signInId,
-          boolean admin,
-          Instant expiresAt) {
-        this(userId, deviceId, signInId, admin, expiresAt, null);
-      }
 
       /** Whether a person may do it, or a bot that has the right. */
       public boolean may(Right right) {

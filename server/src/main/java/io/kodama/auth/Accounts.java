@@ -8,6 +8,7 @@ import io.kodama.message.UserId;
 import io.kodama.store.Actor;
 import io.kodama.store.Admission;
 import io.kodama.store.Admission.Outcome;
+import io.kodama.store.Credential;
 import io.kodama.store.PasskeyStore.NewPasskey;
 import io.kodama.store.ResetStore;
 import io.kodama.store.TokenHash;
@@ -16,28 +17,18 @@ import io.kodama.store.UserStore;
 import io.kodama.store.UserStore.Credentials;
 import io.kodama.store.UserStore.NewUser;
 import io.kodama.store.UserStore.User;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Signing up, in, on and out. Names and passwords given here have passed {@link AccountRules}.
  * Thread-safe; blocks; virtual threads only.
  */
 public final class Accounts {
-
-  private static final Logger LOG = LoggerFactory.getLogger(Accounts.class);
 
   private final UserStore users;
   private final TokenStore tokens;
@@ -121,20 +112,21 @@ public final class Accounts {
   public SignIn login(String username, String password, Origin origin) {
     Credentials credentials = users.credentials(username).orElse(null);
     return switch (passwords.check(password, credentials)) {
-      case MATCHES -> enter(Objects.requireNonNull(credentials).user(), origin);
+      case MATCHES ->
+          enter(Objects.requireNonNull(credentials).user(), origin, credentials.epoch());
       case DIFFERS -> new SignIn.Refused(credentials != null);
       case BUSY -> new SignIn.Busy();
     };
   }
 
-  private SignIn enter(User user, Origin origin) {
+  private SignIn enter(User user, Origin origin, long epoch) {
     return secondSteps
-        .ask(user, origin.device())
+        .ask(user, origin.device(), epoch)
         .<SignIn>map(SignIn.SecondStep::new)
         .orElseGet(
             () ->
                 signIns
-                    .begin(user, origin)
+                    .begin(user, origin, epoch)
                     .<SignIn>map(SignIn.Granted::new)
                     .orElseGet(() -> new SignIn.Refused(true)));
   }
@@ -149,11 +141,11 @@ public final class Accounts {
     return credentials(id).map(Credentials::passwordHash).isPresent();
   }
 
-  /** Chooses the first password of a user who has none; ends all other sign-ins. */
-  public PasswordChange choosePassword(UserId id, String next, long signInId) {
+  /** Chooses the first password of a user who has none; revokes all other credentials. */
+  public PasswordChange choosePassword(UserId id, String next, Credential kept) {
     return credentials(id)
         .filter(credentials -> credentials.passwordHash() == null)
-        .map(credentials -> choosePassword(credentials.user(), next, signInId))
+        .map(credentials -> choosePassword(credentials.user(), next, kept))
         .orElse(PasswordChange.WRONG_PASSWORD);
   }
 
@@ -174,43 +166,6 @@ public final class Accounts {
     tokens.revokeFamily(Secrets.hash(refreshToken), clock.instant());
   }
 
-  /** Creates those that do not exist, without password; all are returned in the order given. */
-  public List<User> createAll(List<Profile> profiles) {
-    Instant now = clock.instant();
-    Map<UserId, NewUser> wanted = new LinkedHashMap<>();
-    for (Profile profile : profiles) {
-      UserId id = new UserId(ids.getAsLong());
-      wanted.put(id, new NewUser(id, profile.username(), profile.displayName(), null, now));
-    }
-    List<User> all = users.createAll(List.copyOf(wanted.values()));
-    long made = all.stream().map(User::userId).distinct().filter(wanted::containsKey).count();
-    if (made > 0) {
-      LOG.info("new accounts made by an application: {}", made);
-    }
-    return all;
-  }
-
-  /** Signs access tokens for many users, on all cores; in the order given. */
-  public Issue issueAll(List<UserId> userIds, Duration ttl) {
-    Map<UserId, User> found = new HashMap<>();
-    users.findAll(userIds).stream()
-        .filter(user -> !user.isFormer())
-        .forEach(user -> found.put(user.userId(), user));
-    Set<UserId> unknown = new HashSet<>(userIds);
-    unknown.removeAll(found.keySet());
-    if (!unknown.isEmpty()) {
-      return new Issue.UnknownUsers(List.copyOf(unknown));
-    }
-    return new Issue.Issued(
-        userIds.parallelStream()
-            .map(id -> Objects.requireNonNull(found.get(id)))
-            .map(
-                user ->
-                    new Token(
-                        user.userId(), accessTokens.issue(user.userId(), null, user.admin(), ttl)))
-            .toList());
-  }
-
   /** The user's sign-ins that last, the one used last first. */
   public List<TokenStore.SignIn> signIns(UserId user) {
     return tokens.signIns(user, clock.instant());
@@ -219,11 +174,6 @@ public final class Accounts {
   /** Ends a sign-in of the user; false when there is none like it. */
   public boolean signOut(UserId user, long signInId) {
     return tokens.revokeSignIn(user, signInId, clock.instant());
-  }
-
-  /** Ends all sign-ins of the user but one; 0 for all. */
-  public void signOutElsewhere(UserId user, long signInId) {
-    tokens.revokeSignIns(user, signInId, clock.instant());
   }
 
   /** Whether a user ever signed in from that network. */
@@ -236,26 +186,27 @@ public final class Accounts {
     return tokens.hasSignedInOn(username, device);
   }
 
-  /**
-   * Changes a password, and ends every sign-in but the one that it is done from: whoever may have
-   * known the old one is out.
-   */
-  public PasswordChange changePassword(UserId id, String current, String next, long signInId) {
+  /** Changes a password and revokes all of the user's credentials except the caller's. */
+  public PasswordChange changePassword(UserId id, String current, String next, Credential kept) {
     Credentials credentials = credentials(id).orElse(null);
     return switch (passwords.check(current, credentials)) {
-      case MATCHES -> choosePassword(Objects.requireNonNull(credentials).user(), next, signInId);
+      case MATCHES -> choosePassword(Objects.requireNonNull(credentials).user(), next, kept);
       case DIFFERS -> PasswordChange.WRONG_PASSWORD;
       case BUSY -> PasswordChange.BUSY;
     };
   }
 
   /**
-   * Sets a new password by a code that somebody was given, and signs in; all other sign-ins of the
-   * user end. A refusal leaves the code as it is.
+   * Sets a new password with a reset code, revokes all of the user's credentials and signs in. A
+   * rejected password does not use up the code.
    */
   public Reset resetPassword(String code, String next, Origin origin) {
     TokenHash hash = Secrets.hash(code);
-    Optional<User> user = resets.find(hash, clock.instant());
+    Optional<User> user =
+        resets
+            .find(hash, clock.instant())
+            .filter(link -> !accessTokens.isRevoked(link.issuer()))
+            .map(ResetStore.Link::user);
     if (user.isEmpty()) {
       return new Reset.Refused();
     }
@@ -263,17 +214,23 @@ public final class Accounts {
       case Choice.Chosen(String chosen) ->
           resets
               .use(hash, chosen, origin.network(), clock.instant())
-              .<Reset>map(found -> new Reset.Done(enter(found, origin)))
+              .map(found -> signInAfterReset(found, origin))
               .orElseGet(Reset.Refused::new);
       case Choice.Common() -> new Reset.CommonPassword();
       case Choice.Busy() -> new Reset.Busy();
     };
   }
 
-  private PasswordChange choosePassword(User user, String next, long signInId) {
+  private Reset signInAfterReset(User user, Origin origin) {
+    accessTokens.refreshRevocations();
+    return new Reset.Done(enter(user, origin, tokens.epochOf(user.userId())));
+  }
+
+  private PasswordChange choosePassword(User user, String next, Credential kept) {
     return switch (passwords.choose(next, user.username())) {
       case Choice.Chosen(String hash) -> {
-        users.changePassword(user.userId(), hash, signInId, clock.instant());
+        users.changePassword(user.userId(), hash, kept, clock.instant());
+        accessTokens.refreshRevocations();
         yield PasswordChange.CHANGED;
       }
       case Choice.Common() -> PasswordChange.COMMON_PASSWORD;
@@ -283,16 +240,6 @@ public final class Accounts {
 
   /** What somebody new is called. */
   public record Profile(String username, String displayName) {}
-
-  /** An access token and whose it is. */
-  public record Token(UserId userId, String accessToken) {
-
-    /** Without the token. */
-    @Override
-    public String toString() {
-      return "Token[" + userId + "]";
-    }
-  }
 
   /** What came of {@link #register}. */
   public sealed interface SignUp {
@@ -382,12 +329,5 @@ public final class Accounts {
 
     /** Used a second time: somebody has a copy, and the family is revoked now. */
     record Reused(UserId userId) implements Renewal {}
-  }
-
-  /** What came of {@link #issueAll}. */
-  public sealed interface Issue {
-    record Issued(List<Token> tokens) implements Issue {}
-
-    record UnknownUsers(List<UserId> users) implements Issue {}
   }
 }

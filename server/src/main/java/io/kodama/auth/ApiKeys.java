@@ -48,7 +48,7 @@ public final class ApiKeys {
         && MessageDigest.isEqual(
             configured.get().getBytes(StandardCharsets.US_ASCII),
             hash.value().getBytes(StandardCharsets.US_ASCII))) {
-      return Optional.of(new Holder(CONFIGURED_NAME, EnumSet.allOf(Right.class)));
+      return Optional.of(new Holder(0, CONFIGURED_NAME, EnumSet.allOf(Right.class)));
     }
     if (!key.startsWith(Secrets.API_KEY_PREFIX)) {
       return Optional.empty();
@@ -59,7 +59,7 @@ public final class ApiKeys {
       return seen.holder;
     }
     Optional<Holder> holder =
-        store.apiKey(hash).map(found -> new Holder(found.name(), found.rights()));
+        store.apiKey(hash).map(found -> new Holder(found.id(), found.name(), found.rights()));
     if (known.size() >= MAX_CACHED) {
       known.clear();
     }
@@ -67,8 +67,12 @@ public final class ApiKeys {
     return holder;
   }
 
-  /** Who has a key, and what it may do. */
-  public record Holder(String name, Set<Right> rights) {}
+  /**
+   * A valid key and its rights.
+   *
+   * @param id 0 for the configured key
+   */
+  public record Holder(long id, String name, Set<Right> rights) {}
 
   /** Makes a key that may do everything. Its text is in the answer and nowhere else. */
   public Creation create(String name) {

@@ -4,12 +4,14 @@ import io.kodama.message.UserId;
 import io.kodama.store.Actor;
 import io.kodama.store.AssistantStore;
 import io.kodama.store.AssistantStore.Assistant;
+import io.kodama.store.Credential;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The assistants that people let in, each with a token of its own that can be withdrawn. It opens
@@ -21,12 +23,15 @@ public final class Assistants {
   private static final Duration BETWEEN_NOTES = Duration.ofHours(1);
 
   private final AssistantStore store;
+  private final Revocations revocations;
   private final LongSupplier ids;
   private final InstantSource clock;
   private final Secrets secrets = new Secrets();
 
-  public Assistants(AssistantStore store, LongSupplier ids, InstantSource clock) {
+  public Assistants(
+      AssistantStore store, Revocations revocations, LongSupplier ids, InstantSource clock) {
     this.store = store;
+    this.revocations = revocations;
     this.ids = ids;
     this.clock = clock;
   }
@@ -38,9 +43,21 @@ public final class Assistants {
    */
   public record Added(Assistant assistant, String token) {}
 
-  /** Nothing when the person has {@link AssistantStore#MOST}. */
-  public Optional<Added> add(UserId user, String name, Actor actor) {
-    Assistant assistant = new Assistant(ids.getAsLong(), user, name, clock.instant(), null);
+  /**
+   * Creates a token that ends with the administrator or API key behind the actor's credential.
+   *
+   * @param expiresAt null if it does not expire
+   * @return nothing if the user already has {@link AssistantStore#MOST}
+   */
+  public Optional<Added> add(UserId user, String name, @Nullable Instant expiresAt, Actor actor) {
+    for (Assistant old : store.list(user)) {
+      if (!isValid(old)) {
+        remove(old.id(), user, actor); // must not count towards the limit
+      }
+    }
+    Credential issuer = actor.credential().withOwner(null);
+    Assistant assistant =
+        new Assistant(ids.getAsLong(), user, name, clock.instant(), null, issuer, expiresAt);
     String token = PREFIX + secrets.newCode();
     return store.add(assistant, Secrets.hash(token), actor)
         ? Optional.of(new Added(assistant, token))
@@ -48,7 +65,13 @@ public final class Assistants {
   }
 
   public List<Assistant> list(UserId user) {
-    return store.list(user);
+    return store.list(user).stream().filter(this::isValid).toList();
+  }
+
+  private boolean isValid(Assistant assistant) {
+    Instant expiresAt = assistant.expiresAt();
+    return (expiresAt == null || clock.instant().isBefore(expiresAt))
+        && !revocations.isRevoked(assistant.issuer());
   }
 
   public boolean remove(long id, UserId user, Actor actor) {
@@ -60,7 +83,7 @@ public final class Assistants {
     if (!token.startsWith(PREFIX)) {
       return Optional.empty();
     }
-    Optional<Assistant> found = store.find(Secrets.hash(token));
+    Optional<Assistant> found = store.find(Secrets.hash(token)).filter(this::isValid);
     found.ifPresent(this::note);
     return found.map(Assistant::userId);
   }

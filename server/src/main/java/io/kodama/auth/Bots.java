@@ -10,6 +10,7 @@ import io.kodama.store.BotStore.Bot;
 import io.kodama.store.BotStore.Change;
 import io.kodama.store.BotStore.Holder;
 import io.kodama.store.BotStore.NewToken;
+import io.kodama.store.Credential;
 import io.kodama.store.Program;
 import io.kodama.store.UserStore.NewUser;
 import java.time.Duration;
@@ -119,7 +120,12 @@ public final class Bots {
         .<Verified>map(
             bot ->
                 new Verified.Valid(
-                    bot.userId(), null, bot.tokenId(), false, Instant.MAX, bot.rights()))
+                    bot.userId(),
+                    null,
+                    Credential.ofSession(bot.userId(), bot.tokenId()),
+                    false,
+                    Instant.MAX,
+                    bot.rights()))
         .orElseGet(() -> new Verified.Invalid(Reason.REVOKED));
   }
 

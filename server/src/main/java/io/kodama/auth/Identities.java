@@ -65,8 +65,12 @@ public final class Identities {
     this.clock = clock;
   }
 
-  /** Says for some minutes who somebody is there, to whoever brings it back. */
-  public String ticket(OutsideAccount account) {
+  /**
+   * Issues a ticket that proves an external identity for some minutes.
+   *
+   * @param owner the user that the identity is linked to; null if there is none yet
+   */
+  public String ticket(OutsideAccount account, @Nullable UserId owner) {
     Map<String, Object> claims = new HashMap<>();
     claims.put(PROVIDER, account.provider());
     claims.put(ISSUER, account.issuer());
@@ -78,7 +82,9 @@ public final class Identities {
       claims.put(ROOMS, groups.rooms().stream().map(RoomId::toString).toList());
       claims.put(ADMIN, groups.admin());
     }
-    return tickets.issue(Purpose.IDENTITY, claims);
+    return owner == null
+        ? tickets.issue(Purpose.IDENTITY, claims)
+        : tickets.issue(Purpose.IDENTITY, claims, owner);
   }
 
   /** Who that is; nothing for one that is not good. */

@@ -2,7 +2,10 @@ package io.kodama.auth;
 
 import io.kodama.message.UserId;
 import io.kodama.runtime.PeriodicTask;
+import io.kodama.store.Credential;
+import io.kodama.store.Credential.Holder;
 import io.kodama.store.Standing;
+import io.kodama.store.StoreUnavailableException;
 import io.kodama.store.TokenStore;
 import io.kodama.store.TokenStore.RevokedSignIn;
 import io.kodama.store.UserStore;
@@ -15,18 +18,18 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where access tokens say something that is not true any more: their sign-in was revoked, their
- * user was deactivated, became administrator or is none now, or a bot has other rights. Tokens are
- * believed without any store being asked; so that such a change holds for them too, everywhere and
- * within a second, each process looks for new ones twice a second. While the store is away none are
- * found, and a token lasts until it expires.
+ * Decides whether a signed credential is still valid. It knows revoked sessions, tokens and API
+ * keys, and the {@link Standing} of every user whose status ever changed. Tokens are verified
+ * without a database query, so each process polls for changes twice a second. While the database is
+ * unavailable, no new revocations are found and a token lasts until it expires.
  *
- * <p>Thread-safe; only {@link #start} makes a thread, a virtual one.
+ * <p>Thread-safe; only {@link #start} creates a thread, a virtual one.
  */
 public final class Revocations implements AutoCloseable {
 
@@ -36,28 +39,40 @@ public final class Revocations implements AutoCloseable {
   /** More than servers' clocks differ. */
   private static final Duration OVERLAP = Duration.ofMinutes(2);
 
-  private final Duration tokenLife;
+  /** A file link outlives the access token that requested it by up to this time. */
+  private static final Duration LINK_LIFE = Duration.ofHours(2);
+
+  /** How long a revoked session is remembered. */
+  private final Duration retention;
+
   private final InstantSource clock;
   private final ConcurrentHashMap<Long, Instant> revoked = new ConcurrentHashMap<>();
   private volatile Set<UserId> shutOut = Set.of();
   private final ConcurrentHashMap<UserId, Standing> standings = new ConcurrentHashMap<>();
   private final List<Consumer<UserId>> listeners = new CopyOnWriteArrayList<>();
-  private volatile @Nullable PeriodicTask looking;
+  private volatile Set<Long> revokedApiKeys = Set.of();
+  private volatile @Nullable Poller poller;
+  private volatile @Nullable PeriodicTask polling;
 
   /**
    * @param tokenLife how long an access token of a sign-in is good
    */
   public Revocations(Duration tokenLife, InstantSource clock) {
-    this.tokenLife = tokenLife;
+    this.retention = tokenLife.compareTo(LINK_LIFE) > 0 ? tokenLife : LINK_LIFE;
     this.clock = clock;
   }
 
-  /** Whether a sign-in was revoked; false for 0, which is none. */
-  public boolean has(long signInId) {
-    return !revoked.isEmpty() && revoked.containsKey(signInId);
+  /** Whether the credential, its owner, an issuer or its API key was revoked. Does not block. */
+  public boolean isRevoked(Credential credential) {
+    Holder owner = credential.owner();
+    if (owner != null && !revoked.isEmpty() && revoked.containsKey(owner.id())) {
+      return true;
+    }
+    return (credential.apiKeyId() != 0 && revokedApiKeys.contains(credential.apiKeyId()))
+        || !credential.isAcceptedBy(standings::get);
   }
 
-  /** Whether no token of a user is good, whatever it came of. */
+  /** Whether all tokens of a user are rejected by {@link #shutOut}. */
   boolean has(UserId user) {
     return shutOut.contains(user);
   }
@@ -93,51 +108,67 @@ public final class Revocations implements AutoCloseable {
     shutOut = Set.copyOf(users);
   }
 
-  /** Looks for them, and goes on to do so. */
+  /** Loads the revocations and starts polling for new ones. */
   public void start(TokenStore tokens, UserStore users) {
-    Look look = new Look(tokens, users);
-    look.run();
-    PeriodicTask again = new PeriodicTask("revocations", PERIOD, look);
-    looking = again;
-    again.startLater();
+    Poller started = new Poller(tokens, users);
+    poller = started;
+    refresh();
+    PeriodicTask task = new PeriodicTask("revocations", PERIOD, started::poll);
+    polling = task;
+    task.startLater();
+  }
+
+  /**
+   * Polls now, so that a revocation is in effect in this process before its request is answered.
+   * Blocks. If the database is unavailable, the next periodic poll finds the revocation.
+   */
+  public void refresh() {
+    Poller started = poller;
+    try {
+      if (started != null) {
+        started.poll();
+      }
+    } catch (StoreUnavailableException e) {
+      LOG.warn("revocations could not be loaded and will be retried: {}", e.toString());
+    }
   }
 
   @Override
   public void close() {
-    PeriodicTask running = looking;
+    PeriodicTask running = polling;
     if (running != null) {
       running.close();
     }
   }
 
-  /** One look after the other, each for what came since the one before. */
-  private final class Look implements Runnable {
+  /** Reads what changed since the previous poll. One poll runs at a time. */
+  private final class Poller {
 
     private final TokenStore tokens;
     private final UserStore users;
-    private Instant revokedUntil = clock.instant().minus(tokenLife);
+    private Instant revokedUntil = clock.instant().minus(retention);
     private Instant changedUntil = Instant.EPOCH.plus(OVERLAP);
 
-    Look(TokenStore tokens, UserStore users) {
+    Poller(TokenStore tokens, UserStore users) {
       this.tokens = tokens;
       this.users = users;
     }
 
-    @Override
-    public void run() {
+    synchronized void poll() {
       Instant now = clock.instant();
-      try {
-        for (RevokedSignIn signIn : tokens.revokedSince(revokedUntil.minus(OVERLAP))) {
-          revoked.put(signIn.id(), signIn.revokedAt());
-        }
-        revokedUntil = now;
-        Instant over = now.minus(tokenLife).minus(OVERLAP);
-        revoked.values().removeIf(at -> at.isBefore(over));
-        users.standingsSince(changedUntil.minus(OVERLAP)).forEach(Revocations.this::changed);
-        changedUntil = now;
-      } catch (RuntimeException e) {
-        LOG.debug("what was revoked could not be read and is looked up again: {}", e.toString());
+      for (RevokedSignIn signIn : tokens.revokedSince(revokedUntil.minus(OVERLAP))) {
+        revoked.put(signIn.id(), signIn.revokedAt());
       }
+      revokedUntil = now;
+      Instant over = now.minus(retention).minus(OVERLAP);
+      revoked.values().removeIf(at -> at.isBefore(over));
+      users.standingsSince(changedUntil.minus(OVERLAP)).forEach(Revocations.this::changed);
+      changedUntil = now;
+      revokedApiKeys =
+          tokens.apiKeys().stream()
+              .filter(key -> key.revokedAt().isPresent())
+              .map(TokenStore.ApiKey::id)
+              .collect(Collectors.toUnmodifiableSet());
     }
   }
 }

@@ -59,7 +59,7 @@ public final class SecondSteps {
   }
 
   /** What lets somebody go on who knew the password; nothing when that is enough. */
-  Optional<String> ask(User user, @Nullable DeviceId device) {
+  Optional<String> ask(User user, @Nullable DeviceId device, long epoch) {
     if (store.find(user.userId()).isEmpty()) {
       return Optional.empty();
     }
@@ -68,7 +68,7 @@ public final class SecondSteps {
     if (device != null) {
       claims.put(DEVICE, device.value());
     }
-    return Optional.of(tickets.issue(Purpose.SECOND_STEP, claims));
+    return Optional.of(tickets.issue(Purpose.SECOND_STEP, claims, user.userId(), epoch));
   }
 
   /** Whom a ticket of {@link #ask} lets go on; nothing for one that is not good. */
@@ -85,7 +85,8 @@ public final class SecondSteps {
                                 user,
                                 claims.get(DEVICE) instanceof String device
                                     ? new DeviceId(device)
-                                    : null)));
+                                    : null,
+                                Tickets.epoch(claims))));
   }
 
   /** Signs in by a code. Nothing when it is none, and for who is deactivated. */
@@ -93,7 +94,7 @@ public final class SecondSteps {
     User user = waiting.user();
     Actor by = new Actor(user.userId(), null, origin.network());
     return isGood(user.userId(), code, by) && tickets.spend(ticket)
-        ? signIns.begin(user, origin)
+        ? signIns.begin(user, origin, waiting.epoch())
         : Optional.empty();
   }
 
@@ -124,7 +125,8 @@ public final class SecondSteps {
     return new Setup(
         secret,
         Totp.address(server, user.username(), secret),
-        tickets.issue(Purpose.SETUP, Map.of(USER, user.userId().toString(), SECRET, secret)));
+        tickets.issue(
+            Purpose.SETUP, Map.of(USER, user.userId().toString(), SECRET, secret), user.userId()));
   }
 
   /** Asks for codes from now on; the answer is the recovery codes, or nothing for a wrong code. */
@@ -152,8 +154,8 @@ public final class SecondSteps {
     return store.turnOff(user, by, clock.instant());
   }
 
-  /** Who knew the password, and on which device. */
-  public record Waiting(User user, @Nullable DeviceId device) {}
+  /** The user who entered the password, on which device, and in which credential epoch. */
+  public record Waiting(User user, @Nullable DeviceId device, long epoch) {}
 
   /**
    * @param secret for people to type

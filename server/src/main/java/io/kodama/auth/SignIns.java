@@ -55,6 +55,15 @@ final class SignIns {
 
   /** Nothing for who is deactivated. */
   Optional<Grant> begin(User user, Origin origin) {
+    return begin(user, origin, Long.MAX_VALUE);
+  }
+
+  /**
+   * Also returns nothing if the user's credentials were revoked after the password was checked.
+   *
+   * @param epoch the user's credential epoch at that check
+   */
+  Optional<Grant> begin(User user, Origin origin, long epoch) {
     DeviceId wanted = origin.device();
     DeviceId device = wanted == null ? new DeviceId(UUID.randomUUID().toString()) : wanted;
     String refreshToken = secrets.newRefreshToken();
@@ -69,7 +78,8 @@ final class SignIns {
                 origin.client(),
                 origin.network(),
                 Secrets.hash(refreshToken),
-                now.plus(config.refreshTtl())),
+                now.plus(config.refreshTtl()),
+                epoch),
             now);
     return begun ? Optional.of(grant(user, device, signInId, refreshToken)) : Optional.empty();
   }

@@ -3,6 +3,7 @@ package io.kodama.auth;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jwt.JWTClaimsSet;
+import io.kodama.message.UserId;
 import io.kodama.store.TokenHash;
 import io.kodama.store.TokenStore;
 import java.text.ParseException;
@@ -10,13 +11,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Date;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * What this server noted about somebody who is on the way in, signed and given to their browser to
  * bring back: however many begin to sign in, the server keeps nothing. A ticket is good for some
- * minutes, for one purpose, and once. Thread-safe; only {@link #spend} blocks.
+ * minutes, for one purpose, and once. A ticket with an owner also ends when that user's credentials
+ * are revoked. Thread-safe; {@link #spend} and tickets with an owner block on the database.
  */
 public final class Tickets {
 
@@ -26,6 +29,8 @@ public final class Tickets {
   private static final JOSEObjectType TYPE = new JOSEObjectType("kodama-ticket+jwt");
   private static final int MAX_CHARS = 16 * 1024;
   private static final String PURPOSE = "for";
+  private static final String OWNER = "owner";
+  private static final String EPOCH = "epoch";
 
   private final Signatures signatures;
   private final TokenStore store;
@@ -71,6 +76,29 @@ public final class Tickets {
     return signatures.sign(all.build());
   }
 
+  /** Issues a ticket that ends when the owner's credentials are revoked. */
+  public String issue(Purpose purpose, Map<String, ?> claims, UserId owner) {
+    return issue(purpose, claims, owner, store.epochOf(owner));
+  }
+
+  /** The same with the credential epoch in which the owner was authenticated. */
+  String issue(Purpose purpose, Map<String, ?> claims, UserId owner, long epoch) {
+    Map<String, Object> owned = new HashMap<>(claims);
+    owned.put(OWNER, owner.toString());
+    owned.put(EPOCH, epoch);
+    return issue(purpose, owned);
+  }
+
+  /** The owner's credential epoch in the claims of a ticket; 0 if it has no owner. */
+  static long epoch(Map<String, Object> claims) {
+    return claims.get(EPOCH) instanceof Number epoch ? epoch.longValue() : 0;
+  }
+
+  private boolean isRevoked(Map<String, Object> claims) {
+    return claims.get(OWNER) instanceof String owner
+        && store.epochOf(UserId.parse(owner).orElseThrow()) > epoch(claims);
+  }
+
   /** What a good ticket says. Never throws for what a caller sends. */
   public Optional<Map<String, Object>> read(Purpose purpose, String ticket) {
     if (ticket.length() > MAX_CHARS) {
@@ -82,7 +110,8 @@ public final class Tickets {
       boolean good =
           purpose.name().equals(claims.getClaim(PURPOSE))
               && expiry != null
-              && clock.instant().isBefore(expiry.toInstant());
+              && clock.instant().isBefore(expiry.toInstant())
+              && !isRevoked(claims.getClaims());
       return good ? Optional.of(claims.getClaims()) : Optional.empty();
     } catch (JOSEException | ParseException | IllegalArgumentException e) {
       return Optional.empty();

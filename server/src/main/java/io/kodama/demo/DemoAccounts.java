@@ -4,6 +4,7 @@ import io.kodama.auth.PasswordHasher;
 import io.kodama.auth.PasswordHasher.Verdict;
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
+import io.kodama.store.Credential;
 import io.kodama.store.UserStore;
 import io.kodama.store.UserStore.Credentials;
 import io.kodama.store.UserStore.User;
@@ -70,7 +71,8 @@ public final class DemoAccounts {
       return;
     }
     String hash = hasher().hash(DemoChat.PASSWORD).orElseThrow();
-    off.forEach(user -> users.changePassword(user.userId(), hash, 0, clock.instant()));
+    off.forEach(
+        user -> users.changePassword(user.userId(), hash, Credential.NONE, clock.instant()));
     if (users.search("", names().size() + 1).size() == off.size()) {
       users.makeAdmins(List.of(names().getFirst()), Actor.OPERATOR, clock.instant());
     }

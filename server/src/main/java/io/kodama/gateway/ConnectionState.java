@@ -4,6 +4,7 @@ import io.kodama.auth.AccessTokens.Verified;
 import io.kodama.message.DeviceId;
 import io.kodama.message.UserId;
 import io.kodama.presence.Presence.Session;
+import io.kodama.store.Credential;
 import io.kodama.store.TokenStore.Right;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -51,14 +52,13 @@ sealed interface ConnectionState {
   /**
    * Who is at the other end.
    *
-   * @param signInId what the token came of; 0 for none
    * @param expiresAt when the token ends
    * @param writes whether it might send messages when it came: a bot may have no right to
    */
-  record Identity(Session session, long signInId, Instant expiresAt, boolean writes) {
+  record Identity(Session session, Credential credential, Instant expiresAt, boolean writes) {
 
     static Identity of(Session session, Verified.Valid token) {
-      return new Identity(session, token.signInId(), token.expiresAt(), token.may(Right.WRITE));
+      return new Identity(session, token.credential(), token.expiresAt(), token.may(Right.WRITE));
     }
 
     UserId userId() {

@@ -133,7 +133,7 @@ final class Joiner {
   /** Event loop: whether a token is no longer good at that time. */
   boolean isOver(Identity identity, Instant time) {
     return !time.isBefore(identity.expiresAt())
-        || tokens.isRevoked(identity.userId(), identity.signInId())
+        || tokens.isRevoked(identity.credential())
         || !tokens.keeps(identity.userId(), Right.READ);
   }
 

@@ -4,14 +4,21 @@ import io.kodama.message.UserId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who has something done, for the audit log.
+ * The caller of an operation, as the audit log records it.
  *
- * @param userId null for nobody who is signed in
- * @param application whose API key it is, or the command; null for a person
+ * @param userId null if no user is signed in
+ * @param application the name of the API key, or the command; null if neither is used
  * @param address of the client; empty for this machine
+ * @param credential what the caller authenticated with; it is not written to the audit log
  */
-public record Actor(@Nullable UserId userId, @Nullable String application, String address) {
+public record Actor(
+    @Nullable UserId userId, @Nullable String application, String address, Credential credential) {
 
-  /** Whoever runs the server, by its commands. */
+  /** The operator, who runs commands on the server. */
   public static final Actor OPERATOR = new Actor(null, "kodama", "");
+
+  /** A caller without a credential that could be revoked. */
+  public Actor(@Nullable UserId userId, @Nullable String application, String address) {
+    this(userId, application, address, Credential.NONE);
+  }
 }

@@ -28,7 +28,15 @@ public interface AssistantStore {
 
   /**
    * @param usedAt to the hour; null for never
+   * @param issuer the administrators and API key behind the credential that created it
+   * @param expiresAt null if it does not expire
    */
   record Assistant(
-      long id, UserId userId, String name, Instant createdAt, @Nullable Instant usedAt) {}
+      long id,
+      UserId userId,
+      String name,
+      Instant createdAt,
+      @Nullable Instant usedAt,
+      Credential issuer,
+      @Nullable Instant expiresAt) {}
 }

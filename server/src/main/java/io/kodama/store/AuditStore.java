@@ -82,7 +82,11 @@ public interface AuditStore {
     BOT_ADDED,
     BOT_CHANGED,
     BOT_RENEWED,
-    BOT_REMOVED
+    BOT_REMOVED,
+    USER_CREATED,
+    IMPORT_STARTED,
+    TOKEN_ISSUED,
+    CREDENTIAL_REVOKED
   }
 
   /**

@@ -12,13 +12,20 @@ public interface ResetStore {
   boolean add(UserId user, TokenHash code, Instant expiresAt, Actor by, Instant now);
 
   /** Whose password a code sets, as long as it is good. */
-  Optional<User> find(TokenHash code, Instant now);
+  Optional<Link> find(TokenHash code, Instant now);
 
   /**
-   * Sets the password of the code's user, and ends the user's sign-ins and all their codes of this
-   * kind: all or nothing. Nothing for a code that is not good, or not any more.
+   * Sets the password of the code's user, and revokes all of the user's credentials, in one
+   * transaction. Nothing for a code that is not good, or not any more.
    *
    * @param address of the client
    */
   Optional<User> use(TokenHash code, String passwordHash, String address, Instant now);
+
+  /**
+   * A password reset link.
+   *
+   * @param issuer the administrator or API key that created it, if any
+   */
+  record Link(User user, Credential issuer) {}
 }

@@ -13,7 +13,7 @@ public interface TokenStore {
 
   /**
    * Starts a family of refresh tokens: one sign-in on one device. False for a user who is
-   * deactivated, for a program, and for none.
+   * deactivated, a bot or unknown, and if the user's credentials were revoked meanwhile.
    */
   boolean startFamily(NewSignIn signIn, Instant now);
 
@@ -33,12 +33,8 @@ public interface TokenStore {
   /** Revokes one of a user's sign-ins; false when the user has none like it that lasts. */
   boolean revokeSignIn(UserId user, long signInId, Instant now);
 
-  /**
-   * Revokes all of a user's sign-ins but one.
-   *
-   * @param except 0 for none
-   */
-  void revokeSignIns(UserId user, long except, Instant now);
+  /** The user's current {@link Standing#epoch}; 0 for a user who does not exist. */
+  long epochOf(UserId user);
 
   /** Whether a user ever signed in from a network, as far back as sign-ins are kept. */
   boolean hasSignedInFrom(String username, String network);
@@ -46,7 +42,7 @@ public interface TokenStore {
   /** Whether a user ever signed in on a device, as far back as sign-ins are kept. */
   boolean hasSignedInOn(String username, DeviceId device);
 
-  /** The sign-ins revoked, and tokens of bots ended, at or after a time. */
+  /** The sessions, bot tokens and recorded access tokens that were revoked at or after a time. */
   List<RevokedSignIn> revokedSince(Instant time);
 
   /**
@@ -82,6 +78,7 @@ public interface TokenStore {
    *
    * @param client what the client says it is, for the user to know it again
    * @param network the address it came from, as limits count it
+   * @param epoch the user's {@link Standing#epoch} when the password was checked
    */
   record NewSignIn(
       long id,
@@ -90,7 +87,8 @@ public interface TokenStore {
       String client,
       String network,
       TokenHash hash,
-      Instant expiresAt) {}
+      Instant expiresAt,
+      long epoch) {}
 
   /**
    * A refresh token and what is wanted for it.
@@ -111,7 +109,8 @@ public interface TokenStore {
 
   record RevokedSignIn(long id, Instant revokedAt) {}
 
-  record ApiKey(String name, Set<Right> rights, Instant createdAt, Optional<Instant> revokedAt) {}
+  record ApiKey(
+      long id, String name, Set<Right> rights, Instant createdAt, Optional<Instant> revokedAt) {}
 
   /** What came of {@link #rotate}. */
   sealed interface Rotation {

@@ -42,6 +42,16 @@ public interface UserStore {
   /** Creates those that do not exist, in one transaction; returns all, in the order given. */
   List<User> createAll(List<NewUser> users);
 
+  /**
+   * Creates users for an application and audits each. A known external id returns its user.
+   * Otherwise an existing username returns that account, unless that is a {@link
+   * Provisioning.Conflict}.
+   *
+   * @param rejectExisting whether every existing username is a conflict
+   */
+  Provisioning provision(
+      List<Provisioning.Request> requests, boolean rejectExisting, Actor by, Instant now);
+
   Optional<User> find(UserId id);
 
   List<User> findAll(Collection<UserId> ids);
@@ -58,12 +68,12 @@ public interface UserStore {
   Optional<User> rename(UserId id, String displayName);
 
   /**
-   * Replaces the hash of a password and revokes all of the user's sign-ins but one: both or
-   * neither. Without effect for a user who does not exist.
+   * Replaces the password hash and revokes the user's credentials, in one transaction. Does nothing
+   * for a user who does not exist.
    *
-   * @param staying the sign-in that lasts; 0 for none
+   * @param kept as in {@link CredentialStore#revokeAll}
    */
-  void changePassword(UserId id, String passwordHash, long staying, Instant now);
+  void changePassword(UserId id, String passwordHash, Credential kept, Instant now);
 
   /** Replaces a hash by another of the same password, unless it has been replaced meanwhile. */
   void replaceHash(UserId id, String oldHash, String newHash);
@@ -82,6 +92,9 @@ public interface UserStore {
    * deactivated has no good token, whatever it says.
    */
   List<Standing> standingsSince(Instant time);
+
+  /** The current status of these users, without those who do not exist or were removed. */
+  List<Standing> standings(Collection<UserId> ids);
 
   /** Names administrators by user name; unknown names are ignored and returned. */
   NewAdmins makeAdmins(Collection<String> usernames, Actor by, Instant now);
@@ -129,5 +142,8 @@ public interface UserStore {
     }
   }
 
-  record Credentials(User user, @Nullable String passwordHash) {}
+  /**
+   * @param epoch the {@link Standing#epoch} that belongs to this password hash
+   */
+  record Credentials(User user, @Nullable String passwordHash, long epoch) {}
 }

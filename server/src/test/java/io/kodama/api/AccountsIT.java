@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.LogLines;
 import io.kodama.auth.PasswordHasher;
 import io.kodama.message.UserId;
+import io.kodama.store.Credential;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -122,7 +123,7 @@ class AccountsIT {
     UserId id = UserId.parse(user.json().at("/user/user_id").textValue()).orElseThrow();
     String apart = "Zu\u0308rich is far";
     String stored = new PasswordHasher(1, Duration.ofSeconds(10)).hash(apart).orElseThrow();
-    api.users.changePassword(id, stored, 0, Instant.now());
+    api.users.changePassword(id, stored, Credential.NONE, Instant.now());
 
     assertThat(login(name, "Zurich is far").status()).isEqualTo(401);
     assertThat(api.users.credentials(name).orElseThrow().passwordHash()).isEqualTo(stored);

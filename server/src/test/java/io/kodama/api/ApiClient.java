@@ -69,6 +69,20 @@ final class ApiClient {
     }
   }
 
+  /** The status of a download, without fetching it. */
+  int status(String target, Map<String, String> headers) {
+    StringBuilder request = new StringBuilder("HEAD " + target + " HTTP/1.1\r\nHost: kodama\r\n");
+    headers.forEach((name, value) -> request.append(name + ": " + value + "\r\n"));
+    try (RawRequest raw = RawRequest.to(base, request + "\r\n")) {
+      return Integer.parseInt(raw.head().split(" ", 3)[1]);
+    }
+  }
+
+  /** The headers with which an API key acts for a user. */
+  static Map<String, String> onBehalfOf(String key, Person user) {
+    return Map.of("Authorization", "Bearer " + key, "Kodama-User", user.id());
+  }
+
   static Map<String, String> authorization(@Nullable String token) {
     return token == null ? Map.of() : Map.of("Authorization", "Bearer " + token);
   }

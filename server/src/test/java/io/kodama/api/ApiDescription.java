@@ -199,4 +199,9 @@ final class ApiDescription {
         ? JsonNodeFactory.instance.numberNode(new BigInteger(value))
         : JsonNodeFactory.instance.textNode(value);
   }
+
+  /** The operation's {@code x-permission}; empty if it declares none. */
+  String permission(Operation operation) {
+    return requests.at(operation.pointer() + "/x-permission").asText();
+  }
 }

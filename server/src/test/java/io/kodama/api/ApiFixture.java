@@ -10,14 +10,14 @@ import io.kodama.attachments.Receiver;
 import io.kodama.attachments.Uploads;
 import io.kodama.auth.AccessTokens;
 import io.kodama.auth.Accounts;
-import io.kodama.auth.Accounts.Issue;
-import io.kodama.auth.Accounts.Profile;
 import io.kodama.auth.Accounts.SignUp;
 import io.kodama.auth.ApiKeyWatch;
 import io.kodama.auth.ApiKeys;
 import io.kodama.auth.Assistants;
 import io.kodama.auth.AuthStores;
 import io.kodama.auth.Bots;
+import io.kodama.auth.CredentialRegistry;
+import io.kodama.auth.CredentialRegistry.Issue;
 import io.kodama.auth.Grant;
 import io.kodama.auth.Identities;
 import io.kodama.auth.Invitations;
@@ -70,16 +70,21 @@ import io.kodama.presence.memory.MemoryPresence;
 import io.kodama.programs.Programs;
 import io.kodama.push.http.Reach;
 import io.kodama.search.lucene.LuceneShelf;
+import io.kodama.store.Actor;
+import io.kodama.store.Credential;
 import io.kodama.store.FileFigureStore;
 import io.kodama.store.FileStore;
 import io.kodama.store.RoomStore.NewRoom;
 import io.kodama.store.SearchStore;
+import io.kodama.store.TokenStore.Right;
+import io.kodama.store.UserStore.NewUser;
 import io.kodama.store.UserStore.User;
 import io.kodama.store.postgres.PostgresArchiveStore;
 import io.kodama.store.postgres.PostgresAssistantStore;
 import io.kodama.store.postgres.PostgresAuditStore;
 import io.kodama.store.postgres.PostgresBotStore;
 import io.kodama.store.postgres.PostgresChangeStore;
+import io.kodama.store.postgres.PostgresCredentialStore;
 import io.kodama.store.postgres.PostgresCursorStore;
 import io.kodama.store.postgres.PostgresDatabase;
 import io.kodama.store.postgres.PostgresDeviceStore;
@@ -130,6 +135,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -168,6 +174,7 @@ final class ApiFixture {
       new MemoryIngestLog(
           new IngestConfig(4, 20_000, 1 << 24, 500, 1 << 18, Duration.ofSeconds(10)), metrics);
   private final Accounts accounts;
+  private final CredentialRegistry credentials;
   private final SecondSteps secondSteps;
   private final Identities identities;
   private final Person admin;
@@ -175,7 +182,7 @@ final class ApiFixture {
   final PostgresUserStore users = new PostgresUserStore(database);
   final PostgresRoomStore rooms = new PostgresRoomStore(database);
   final PostgresMessageStore messages = new PostgresMessageStore(database, ids);
-  private final Revocations revocations = new Revocations(Duration.ofHours(1), CLOCK);
+  final Revocations revocations = new Revocations(Duration.ofHours(1), CLOCK);
   private final Bots bots = new Bots(new PostgresBotStore(database), ids, CLOCK);
   final AccessTokens tokens =
       new AccessTokens(SigningKeys.ephemeral(), revocations, CLOCK).with(bots);
@@ -225,7 +232,9 @@ final class ApiFixture {
             users,
             tokenStore,
             new PostgresResetStore(database),
-            new PostgresSecondStepStore(database));
+            new PostgresSecondStepStore(database),
+            new PostgresCredentialStore(database));
+    credentials = new CredentialRegistry(stores, tokens, config.accessTtl(), ids, CLOCK);
     secondSteps = new SecondSteps(stores, tokens, config, ids, CLOCK);
     identities =
         new Identities(new PostgresIdentityStore(database), stores, tokens, config, ids, CLOCK);
@@ -389,12 +398,13 @@ final class ApiFixture {
                 new Webhooks(new PostgresWebhookStore(database), ids, CLOCK),
                 bots,
                 new Programs(new Reach(List.of(Network.parse("127.0.0.1"))), CLOCK),
-                new Assistants(new PostgresAssistantStore(database), ids, CLOCK),
+                new Assistants(new PostgresAssistantStore(database), revocations, ids, CLOCK),
                 new PostgresListenerStore(database),
                 new PostgresAuditStore(database),
                 Optional.of(new PostgresLetterStore(database)))),
         new ApiAuth(
             accounts,
+            credentials,
             tokens,
             apiKeys,
             secondSteps,
@@ -537,14 +547,15 @@ final class ApiFixture {
   /** New users who cannot sign in with a password, which is what makes them cheap. */
   List<Person> people(int count) {
     List<User> made =
-        accounts.createAll(
+        users.createAll(
             IntStream.range(0, count)
                 .mapToObj(i -> newName())
-                .map(name -> new Profile(name, name))
+                .map(name -> new NewUser(new UserId(ids.getAsLong()), name, name, null, now()))
                 .toList());
     Issue issue =
-        accounts.issueAll(made.stream().map(User::userId).toList(), Duration.ofMinutes(30));
-    if (!(issue instanceof Issue.Issued(List<Accounts.Token> issued))) {
+        credentials.issue(
+            made.stream().map(User::userId).toList(), Duration.ofMinutes(30), Actor.OPERATOR);
+    if (!(issue instanceof Issue.Issued(List<CredentialRegistry.Token> issued))) {
       throw new AssertionError(issue);
     }
     return IntStream.range(0, count)
@@ -578,7 +589,7 @@ final class ApiFixture {
     Person person = registered();
     assertThat(person.delete("/auth/sign-ins").status()).isEqualTo(204);
     assertThat(person.get("/users/me").status()).isEqualTo(200);
-    accounts.signOutElsewhere(person.userId(), 0);
+    credentials.revokeAll(person.userId(), Credential.NONE, Actor.OPERATOR);
     await().until(() -> person.get("/users/me").status() == 401);
     return person.token();
   }
@@ -638,5 +649,39 @@ final class ApiFixture {
 
   static Instant now() {
     return CLOCK.instant();
+  }
+
+  /** A new API key with these rights. */
+  String apiKey(String name, Right... rights) {
+    if (apiKeys.create(name, Set.of(rights)) instanceof ApiKeys.Creation.Created(String key)) {
+      return key;
+    }
+    throw new AssertionError(name);
+  }
+
+  /** A new bot with these rights. */
+  Person newBot(String... rights) {
+    String name = newName();
+    Reply bot =
+        admin.post(
+            "/admin/bots",
+            Map.of("username", name, "display_name", name, "rights", List.of(rights)));
+    UserId id = UserId.parse(bot.text("user_id")).orElseThrow();
+    return new Person(client, id, name, bot.text("token"));
+  }
+
+  /** The same user with a token of 30 days that an administrator or an API key requested. */
+  Person withTokenFrom(String issuer, Person user) {
+    Map<String, Object> body = Map.of("user_ids", List.of(user.id()), "expires_in", 30 * 86_400);
+    Reply reply = client.call(issuer, "POST", "/admin/tokens", body);
+    assertThat(reply.status()).as(reply.body()).isEqualTo(200);
+    String token = reply.each("tokens", "access_token").getFirst();
+    return new Person(client, user.userId(), user.username(), token);
+  }
+
+  /** Changes one field of an account as the administrator. */
+  void change(Person user, String field, Object value) {
+    Reply reply = admin.patch("/admin/users/" + user.id(), Map.of(field, value));
+    assertThat(reply.status()).as(reply.body()).isEqualTo(200);
   }
 }

@@ -1,5 +1,9 @@
 package io.kodama.api;
 
+import static io.kodama.api.AuthorisationTables.CHANNEL;
+import static io.kodama.api.AuthorisationTables.DIRECT;
+import static io.kodama.api.AuthorisationTables.ELSEWHERE;
+import static io.kodama.api.AuthorisationTables.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -8,6 +12,7 @@ import io.kodama.message.Draft;
 import io.kodama.message.Message;
 import io.kodama.message.Role;
 import io.kodama.message.RoomId;
+import io.kodama.store.TokenStore.Right;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -18,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,115 +35,11 @@ import org.junit.jupiter.api.TestFactory;
 /**
  * Who may make which call, as tables: a call in each row, who makes it in each column, the status
  * in the cell. Every call that {@code docs/openapi.yaml} describes must have a row: one with a room
- * in its path in each of the tables of rooms, any other in {@link #ELSEWHERE}. That no call is open
- * to whoever has no good token is checked for each, without a row.
+ * in its path in each of the tables of rooms, any other in {@link AuthorisationTables#ELSEWHERE}.
+ * That no call is open to whoever has no good token is checked for each, without a row. API keys,
+ * bots and MCP tokens are checked against each operation's {@code x-permission}.
  */
 class AuthorisationIT {
-
-  /**
-   * Calls that are about no room. The columns: somebody, whose own is what the path names; another
-   * user; an administrator; an application with its key. The body is that of the call's first
-   * example in the description, with ids that exist.
-   */
-  private static final String ELSEWHERE =
-      """
-      GET     /auth/sign-ins                 | 200 200 200 403
-      DELETE  /auth/sign-ins                 | 204 204 204 403
-      DELETE  /auth/sign-ins/{sign_in_id}    | 204 404 404 403
-      GET     /auth/passkeys                 | 200 200 200 403
-      POST    /auth/passkeys/new             | 200 403 403 403
-      POST    /auth/passkeys                 | 403 403 403 403
-      DELETE  /auth/passkeys/{passkey_id}    | 404 404 404 403
-      GET     /auth/second-step              | 200 200 200 403
-      POST    /auth/second-step              | 200 403 403 403
-      PUT     /auth/second-step              | 403 403 403 403
-      POST    /auth/second-step/end          | 204 403 403 403
-      GET     /auth/identities               | 200 200 200 403
-      POST    /auth/identities               | 403 403 403 403
-      DELETE  /auth/identities/{identity_id} | 404 404 404 403
-      PUT     /auth/password                 | 204 403 403 403
-      GET     /auth/assistants               | 200 200 200 403
-      POST    /auth/assistants               | 201 201 201 403
-      DELETE  /auth/assistants/{assistant_id} | 404 404 404 403
-      POST    /auth/logout                   | 204 204 204 403
-      GET     /users/me                      | 200 200 200 403
-      PATCH   /users/me                      | 200 200 200 403
-      PUT     /users/me/picture              | 422 422 422 403
-      DELETE  /users/me/picture              | 200 200 200 403
-      GET     /users/me/notifications        | 200 200 200 403
-      PUT     /users/me/notifications        | 204 204 204 403
-      GET     /users/me/files                | 200 200 200 403
-      GET     /emoji                         | 200 200 200 403
-      PUT     /emoji/{name}                  | 422 422 422 403
-      DELETE  /emoji/{name}                  | 204 204 204 403
-      GET     /search?q=hanami               | 200 200 200 403
-      GET     /push                          | 200 200 200 403
-      GET     /devices                       | 200 200 200 403
-      PUT     /devices/{device_id}/push      | 204 204 204 403
-      DELETE  /devices/{device_id}/push      | 204 204 204 403
-      GET     /users                         | 200 200 200 403
-      GET     /users/{user_id}               | 200 200 200 403
-      GET     /users/{user_id}/presence      | 200 200 200 403
-      POST    /invites                       | 201 404 404 403
-      GET     /invites                       | 200 200 200 403
-      POST    /invites/letters               | 201 404 404 403
-      DELETE  /invites/{invite}              | 204 404 204 403
-      POST    /invites/{invite}/accept       | 204 204 204 403
-      POST    /rooms                         | 201 201 201 403
-      GET     /rooms                         | 200 200 200 403
-      GET     /channels                      | 200 200 200 403
-      GET     /mentions                      | 200 200 200 403
-      GET     /threads                       | 200 200 200 403
-      GET     /saved                         | 200 200 200 403
-      PUT     /saved/{message_id}            | 204 404 404 403
-      DELETE  /saved/{message_id}            | 204 404 404 403
-      POST    /files/links                   | 200 200 200 403
-      DELETE  /files/{file_id}               | 404 404 404 403
-      GET     /sync?device_id=phone          | 200 200 200 403
-      PUT     /sync                          | 204 204 204 403
-      GET     /stats                         | 403 403 200 200
-      GET     /admin/metrics                 | 403 403 200 200
-      POST    /admin/users                   | 403 403 201 201
-      POST    /admin/tokens                  | 403 403 200 200
-      POST    /admin/rooms                   | 403 403 201 201
-      POST    /admin/events                  | 403 403 202 202
-      GET     /admin/rooms                   | 403 403 200 200
-      PATCH   /admin/rooms/{room_id}         | 403 403 200 200
-      DELETE  /admin/rooms/{room_id}         | 403 403 204 404
-      GET     /admin/rooms/{room_id}/successors | 403 403 200 200
-      POST    /admin/admins                  | 403 403 200 200
-      GET     /admin/users                   | 403 403 200 200
-      PATCH   /admin/users/{user_id}         | 403 403 200 200
-      DELETE  /admin/users/{user_id}         | 403 403 204 204
-      POST    /admin/users/{user_id}/reset   | 403 403 200 200
-      DELETE  /admin/users/{user_id}/second-step | 403 403 204 204
-      GET     /admin/users/{user_id}/sign-ins | 403 403 200 200
-      DELETE  /admin/users/{user_id}/sign-ins | 403 403 204 204
-      DELETE  /admin/users/{user_id}/sign-ins/{sign_in_id} | 403 403 204 404
-      GET     /admin/users/{user_id}/identities | 403 403 200 200
-      POST    /admin/users/{user_id}/identities | 403 403 422 422
-      DELETE  /admin/users/{user_id}/identities/{identity_id} | 403 403 404 404
-      POST    /admin/people/preview          | 403 403 422 422
-      POST    /admin/imports                 | 403 403 202 202
-      GET     /admin/imports/{import_id}     | 403 403 200 200
-      POST    /admin/exports                 | 403 403 201 201
-      GET     /admin/exports/{export_id}     | 403 403 200 200
-      GET     /admin/files                   | 403 403 200 200
-      GET     /admin/settings                | 403 403 200 200
-      PATCH   /admin/settings                | 403 403 200 200
-      GET     /admin/audit                   | 403 403 200 200
-      GET     /users/me/archive              | 200 200 200 403
-      GET     /admin/users/{user_id}/archive | 403 403 200 200
-      GET     /admin/bots                    | 403 403 200 200
-      POST    /admin/bots                    | 403 403 201 409
-      PATCH   /admin/bots/{user_id}          | 403 403 404 404
-      POST    /admin/bots/{user_id}/token    | 403 403 404 404
-      DELETE  /admin/bots/{user_id}          | 403 403 404 404
-      GET     /admin/holds                   | 403 403 200 200
-      POST    /admin/holds                   | 403 403 201 201
-      DELETE  /admin/holds/{hold_id}         | 403 403 404 404
-      GET     /admin/holds/{hold_id}/archive | 403 403 404 404
-      """;
 
   /** Everybody in the tables; {@code SITE} administers the server and is not in the room. */
   private enum Who {
@@ -151,148 +53,8 @@ class AuthorisationIT {
     OTHER_MEMBER
   }
 
-  private static final String GROUP =
-      """
-      GET     /                          | 200 200 200 404 404 404
-      PATCH   /                          | 200 200 403 404 404 404
-      DELETE  /                          | 204 403 403 404 404 204
-      POST    /join                      | 204 204 204 404 404 404
-      POST    /leave                     | 204 204 204 404 404 404
-      GET     /members                   | 200 200 200 404 404 404
-      PUT     /members/STRANGER member   | 204 204 403 404 404 404
-      PUT     /members/STRANGER admin    | 204 403 403 404 404 404
-      PUT     /members/FORMER member     | 204 204 403 404 404 404
-      PUT     /members/OTHER_MEMBER member | 204 204 403 404 404 404
-      PUT     /members/OTHER_MEMBER admin | 204 403 403 404 404 404
-      PUT     /members/OTHER_ADMIN member | 204 403 403 404 404 404
-      PUT     /members/OWNER admin       | 403 403 403 404 404 404
-      PUT     /members/OTHER_MEMBER owner | 204 403 403 404 404 404
-      PUT     /members/STRANGER owner    | 422 403 403 404 404 404
-      DELETE  /members/OTHER_MEMBER      | 204 204 403 404 404 404
-      DELETE  /members/OTHER_ADMIN       | 204 403 403 404 404 404
-      DELETE  /members/OWNER             | 204 403 403 404 404 404
-      DELETE  /members/ADMIN             | 204 204 403 404 404 404
-      DELETE  /members/MEMBER            | 204 204 204 404 404 404
-      DELETE  /members/STRANGER          | 404 404 403 404 404 404
-      GET     /events                    | 200 200 200 404 404 404
-      GET     /messages                  | 200 200 200 404 404 404
-      POST    /messages                  | 202 202 202 404 404 404
-      GET     /messages/{seq}            | 200 200 200 404 404 404
-      PATCH   /messages/{seq}            | 403 403 200 404 404 404
-      DELETE  /messages/{seq}            | 204 204 204 404 404 404
-      GET     /messages/{seq}/reactions  | 200 200 200 404 404 404
-      PUT     /messages/{seq}/reactions/{reaction} | 204 204 204 404 404 404
-      DELETE  /messages/{seq}/reactions/{reaction} | 204 204 204 404 404 404
-      PUT     /messages/{seq}/pin        | 204 204 204 404 404 404
-      DELETE  /messages/{seq}/pin        | 204 204 204 404 404 404
-      PUT     /messages/{seq}/follow     | 204 204 204 404 404 404
-      DELETE  /messages/{seq}/follow     | 204 204 204 404 404 404
-      POST    /messages/{seq}/thread/read | 204 204 204 404 404 404
-      GET     /pins                      | 200 200 200 404 404 404
-      GET     /changes?after_rev=0       | 200 200 200 404 404 404
-      GET     /files                     | 200 200 200 404 404 404
-      POST    /files                     | 201 201 201 404 404 404
-      POST    /uploads                   | 412 412 412 404 404 404
-      HEAD    /uploads/{upload_id}       | 412 412 412 404 404 404
-      GET     /uploads/{upload_id}       | 404 404 404 404 404 404
-      PATCH   /uploads/{upload_id}       | 412 412 412 404 404 404
-      POST    /uploads/{upload_id}       | 412 412 412 404 404 404
-      DELETE  /uploads/{upload_id}       | 412 412 412 404 404 404
-      POST    /read                      | 204 204 204 404 404 404
-      POST    /unread                    | 204 204 204 404 404 404
-      GET     /export                    | 200 200 200 404 404 404
-      GET     /commands                  | 200 200 200 404 404 404
-      POST    /commands                  | 404 404 404 404 404 404
-      POST    /messages/{seq}/buttons/{button_id} | 404 404 404 404 404 404
-      GET     /webhooks                  | 200 200 403 404 404 404
-      POST    /webhooks                  | 201 201 403 404 404 404
-      DELETE  /webhooks/{webhook_id}     | 404 404 403 404 404 404
-      GET     /listeners                 | 200 200 403 404 404 404
-      POST    /listeners                 | 201 201 403 404 404 404
-      POST    /listeners/{listener_id}/confirm | 404 404 403 404 404 404
-      GET     /integrations              | 200 200 200 404 404 404
-      DELETE  /listeners/{listener_id}   | 404 404 403 404 404 404
-      GET     /listeners/{listener_id}/untold | 200 200 403 404 404 404
-      POST    /listeners/{listener_id}/untold | 404 404 403 404 404 404
-      GET     /retention                 | 200 200 200 404 404 200
-      PUT     /retention                 | 403 403 403 404 404 200
-      DELETE  /retention                 | 403 403 403 404 404 200
-      GET     /notifications             | 200 200 200 404 404 404
-      PUT     /notifications             | 204 204 204 404 404 404
-      """;
-
-  /** A channel is a group that anyone may look at and join, and that its admins pin for. */
-  private static final String CHANNEL =
-      GROUP
-          .replace(
-              "GET     /                          | 200 200 200 404 404 404",
-              "GET     /                          | 200 200 200 200 200 200")
-          .replace(
-              "POST    /join                      | 204 204 204 404 404 404",
-              "POST    /join                      | 204 204 204 204 204 204")
-          .replace(
-              "/pin        | 204 204 204 404 404 404", "/pin        | 204 204 403 404 404 404");
-
-  /** Nobody owns a direct room: all who are in it are the MEMBER here and its other one. */
-  private static final String DIRECT =
-      """
-      GET     /                          | 404 404 200 404 404 404
-      PATCH   /                          | 404 404 403 404 404 404
-      DELETE  /                          | 404 404 403 404 404 404
-      POST    /join                      | 404 404 204 404 404 404
-      POST    /leave                     | 404 404 403 404 404 404
-      GET     /members                   | 404 404 200 404 404 404
-      PUT     /members/STRANGER member   | 404 404 403 404 404 404
-      PUT     /members/OTHER_MEMBER admin | 404 404 403 404 404 404
-      DELETE  /members/OTHER_MEMBER      | 404 404 403 404 404 404
-      DELETE  /members/MEMBER            | 404 404 403 404 404 404
-      GET     /events                    | 404 404 200 404 404 404
-      GET     /messages                  | 404 404 200 404 404 404
-      POST    /messages                  | 404 404 202 404 404 404
-      GET     /messages/{seq}            | 404 404 200 404 404 404
-      PATCH   /messages/{seq}            | 404 404 200 404 404 404
-      DELETE  /messages/{seq}            | 404 404 204 404 404 404
-      GET     /messages/{seq}/reactions  | 404 404 200 404 404 404
-      PUT     /messages/{seq}/reactions/{reaction} | 404 404 204 404 404 404
-      DELETE  /messages/{seq}/reactions/{reaction} | 404 404 204 404 404 404
-      PUT     /messages/{seq}/pin        | 404 404 204 404 404 404
-      DELETE  /messages/{seq}/pin        | 404 404 204 404 404 404
-      PUT     /messages/{seq}/follow     | 404 404 204 404 404 404
-      DELETE  /messages/{seq}/follow     | 404 404 204 404 404 404
-      POST    /messages/{seq}/thread/read | 404 404 204 404 404 404
-      GET     /pins                      | 404 404 200 404 404 404
-      GET     /changes?after_rev=0       | 404 404 200 404 404 404
-      GET     /files                     | 404 404 200 404 404 404
-      POST    /files                     | 404 404 201 404 404 404
-      POST    /uploads                   | 404 404 412 404 404 404
-      HEAD    /uploads/{upload_id}       | 404 404 412 404 404 404
-      GET     /uploads/{upload_id}       | 404 404 404 404 404 404
-      PATCH   /uploads/{upload_id}       | 404 404 412 404 404 404
-      POST    /uploads/{upload_id}       | 404 404 412 404 404 404
-      DELETE  /uploads/{upload_id}       | 404 404 412 404 404 404
-      POST    /read                      | 404 404 204 404 404 404
-      POST    /unread                    | 404 404 204 404 404 404
-      GET     /export                    | 404 404 200 404 404 404
-      GET     /commands                  | 404 404 200 404 404 404
-      POST    /commands                  | 404 404 404 404 404 404
-      POST    /messages/{seq}/buttons/{button_id} | 404 404 404 404 404 404
-      GET     /webhooks                  | 404 404 403 404 404 404
-      POST    /webhooks                  | 404 404 403 404 404 404
-      DELETE  /webhooks/{webhook_id}     | 404 404 403 404 404 404
-      GET     /listeners                 | 404 404 403 404 404 404
-      POST    /listeners                 | 404 404 403 404 404 404
-      POST    /listeners/{listener_id}/confirm | 404 404 403 404 404 404
-      GET     /integrations              | 404 404 200 404 404 404
-      DELETE  /listeners/{listener_id}   | 404 404 403 404 404 404
-      GET     /listeners/{listener_id}/untold | 404 404 403 404 404 404
-      POST    /listeners/{listener_id}/untold | 404 404 403 404 404 404
-      GET     /retention                 | 404 404 200 404 404 200
-      PUT     /retention                 | 404 404 403 404 404 200
-      DELETE  /retention                 | 404 404 403 404 404 200
-      GET     /notifications             | 404 404 200 404 404 404
-      PUT     /notifications             | 404 404 204 404 404 404
-      """;
-
+  private static final String MESSAGE_TEXT = "the budget is approved";
+  private static final String PRIVATE_EMAIL = "member@private.example";
   private static final String ROOM = "/rooms/{room_id}";
 
   private final ApiFixture api = ApiFixture.shared();
@@ -353,6 +115,17 @@ class AuthorisationIT {
         api.foreignTokens().issue(owner.userId(), null, true, Duration.ofHours(1)));
     tokens.put("revoked", api.revokedToken());
     tokens.put("revoked API key", api.revokedApiKey());
+    tokens.put("of MCP", owner.post("/auth/assistants", Map.of("name", "Desk")).text("token"));
+    Person deactivated = api.person();
+    Person reactivated = api.person();
+    Person former = api.person();
+    api.change(deactivated, "deactivated", true);
+    api.change(reactivated, "deactivated", true);
+    api.change(reactivated, "deactivated", false);
+    api.admin().delete("/admin/users/" + former.id());
+    tokens.put("of a deactivated user", deactivated.token());
+    tokens.put("from before a deactivation", reactivated.token());
+    tokens.put("of a removed user", former.token());
     return Stream.of(operations(false), operations(true))
         .flatMap(List::stream)
         .flatMap(
@@ -367,6 +140,141 @@ class AuthorisationIT {
                                             call(operation, owner, room, "1", token.getValue())
                                                 .status())
                                         .isEqualTo(401))));
+  }
+
+  /**
+   * A caller with limited rights.
+   *
+   * @param bot the bot that it is or acts for; null for an API key that acts for a person
+   * @param granted the values of {@code x-permission} that it may call
+   */
+  private record Limited(
+      String name,
+      @Nullable Person bot,
+      Function<Person, Map<String, String>> headers,
+      Set<String> granted) {}
+
+  private Limited key(Set<String> granted, Right... rights) {
+    String key = api.apiKey("key-" + api.newName(), rights);
+    return new Limited(
+        "key " + List.of(rights), null, user -> ApiClient.onBehalfOf(key, user), granted);
+  }
+
+  private static Limited bot(String name, Person bot, String... granted) {
+    return new Limited(name, bot, _ -> ApiClient.authorization(bot.token()), Set.of(granted));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> shouldLimitApiKeysAndBotsToTheDeclaredPermission() {
+    Person reader = api.newBot("read");
+    String fullKey = api.apiKey("key-" + api.newName(), Right.READ, Right.WRITE);
+    List<Limited> callers =
+        List.of(
+            key(Set.of("read", "user_read", "admin_read"), Right.READ),
+            key(Set.of("write", "user_write"), Right.WRITE),
+            key(Set.of("admin_manage"), Right.MANAGE),
+            bot("reading bot", reader, "read"),
+            bot("writing bot", api.newBot("write"), "write"),
+            bot("bot", api.newBot("read", "write"), "read", "write"),
+            bot(
+                "issued token of a reading bot",
+                api.withTokenFrom(ApiFixture.CONFIGURED_KEY, reader),
+                "read"),
+            new Limited(
+                "key that acts for a reading bot",
+                reader,
+                _ -> ApiClient.onBehalfOf(fullKey, reader),
+                Set.of("read", "admin_read")));
+    api.change(person(Who.MEMBER), "email", PRIVATE_EMAIL);
+    return Stream.of(operations(false), operations(true))
+        .flatMap(List::stream)
+        .map(
+            operation ->
+                dynamicTest(
+                    operation.name(), () -> callers.forEach(caller -> check(operation, caller))));
+  }
+
+  private void check(Operation operation, Limited caller) {
+    String permission = api.description().permission(operation);
+    assertThat(permission).as("x-permission").isNotIn("", "public");
+    boolean granted = caller.granted().contains(permission);
+    Person user = granted ? api.person() : person(Who.OWNER);
+    RoomId room = granted ? roomWithAMessage(user, caller.bot()) : new RoomId(1);
+    boolean administrative = permission.startsWith("admin_");
+
+    // A denied call uses no message. A granted administrative call must not change the server.
+    Reply reply =
+        call(
+            granted ? operation : withoutMessage(operation),
+            user,
+            room,
+            "1",
+            caller.headers().apply(user),
+            !administrative);
+
+    boolean denied =
+        reply.status() == 403
+            && (operation.method().equals("HEAD")
+                || reply.text("detail").matches(".* does not have the \\w+ right|bots cannot .*"));
+    assertThat(denied).as("%s is denied: %s", caller.name(), reply.body()).isEqualTo(!granted);
+    assertThat(reply.status()).as(caller.name()).isNotEqualTo(401).isLessThan(500);
+    if (!administrative) {
+      assertThat(reply.body()).as(caller.name()).doesNotContain(PRIVATE_EMAIL);
+    }
+    if (!caller.granted().contains("read")) {
+      assertThat(reply.body()).as(caller.name()).doesNotContain(MESSAGE_TEXT);
+    }
+  }
+
+  private static Operation withoutMessage(Operation operation) {
+    String path = operation.path().replace("{message_id}", "1");
+    return new Operation(operation.method(), path, operation.pointer(), operation.form());
+  }
+
+  private RoomId roomWithAMessage(Person owner, @Nullable Person bot) {
+    Person member = person(Who.MEMBER);
+    RoomId room = bot == null ? api.group(owner, member) : api.group(owner, member, bot);
+    said(room);
+    return room;
+  }
+
+  @Test
+  void shouldNotActForADeactivatedOrRemovedUser() {
+    Person deactivated = api.person();
+    Person former = api.person();
+    api.change(deactivated, "deactivated", true);
+    api.admin().delete("/admin/users/" + former.id());
+
+    for (Person user : List.of(deactivated, former)) {
+      Map<String, String> headers = ApiClient.onBehalfOf(ApiFixture.CONFIGURED_KEY, user);
+      assertThat(api.client.exchange("GET", "/api/v1/rooms", null, headers).status())
+          .isEqualTo(422);
+    }
+  }
+
+  @Test
+  void shouldRequireTheReadRightForFilesAndForMessagesInResponses() {
+    Person member = person(Who.MEMBER);
+    Person other = api.person();
+    RoomId room = api.direct(member, other);
+    said(room);
+    String path = "/api/v1/rooms/" + room;
+    String file = member.post("/rooms/" + room + "/files?name=a", new byte[] {1}).text("file_id");
+    var reader = ApiClient.onBehalfOf(api.apiKey("key-" + api.newName(), Right.READ), member);
+    var writer = ApiClient.onBehalfOf(api.apiKey("key-" + api.newName(), Right.WRITE), member);
+    Object direct = Map.of("room_type", "direct", "member_ids", List.of(other.id()));
+    Object staleEdit = Map.of("content", "x", "rev", 0);
+    member.patch("/rooms/" + room + "/messages/1", Map.of("content", MESSAGE_TEXT + "!"));
+
+    assertThat(api.client.status("/api/v1/files/" + file, reader)).isEqualTo(200);
+    assertThat(api.client.status("/api/v1/files/" + file, writer)).isEqualTo(403);
+    assertThat(member.post("/rooms", direct).body()).contains(MESSAGE_TEXT);
+    assertThat(api.client.exchange("POST", "/api/v1/rooms", direct, writer).body())
+        .contains(room.toString())
+        .doesNotContain(MESSAGE_TEXT);
+    assertThat(api.client.exchange("PATCH", path + "/messages/1", staleEdit, writer).body())
+        .contains("changed")
+        .doesNotContain(MESSAGE_TEXT);
   }
 
   @TestFactory
@@ -413,6 +321,19 @@ class AuthorisationIT {
   /** A call as its first example has it, with ids that exist. */
   private Reply call(
       Operation operation, Person user, RoomId room, String signIn, @Nullable String token) {
+    return call(operation, user, room, signIn, ApiClient.authorization(token), true);
+  }
+
+  /**
+   * @param validBody false to send a body that is rejected once the permission is granted
+   */
+  private Reply call(
+      Operation operation,
+      Person user,
+      RoomId room,
+      String signIn,
+      Map<String, String> headers,
+      boolean validBody) {
     String path =
         operation
             .path()
@@ -422,6 +343,7 @@ class AuthorisationIT {
             .replace("{file_id}", "1")
             .replace("{upload_id}", "1")
             .replace("{sign_in_id}", signIn)
+            .replace("{credential_id}", signIn)
             .replace("{identity_id}", "1")
             .replace("{passkey_id}", "1")
             .replace("{hold_id}", "0")
@@ -442,8 +364,11 @@ class AuthorisationIT {
           body.replace("18236051738700", room.toString())
               .replace("18236051738624", user.id())
               .replace("18236051738625", person(Who.OTHER_MEMBER).id());
+    } else if (operation.name().equals("POST " + Api.BASE + ROOM + "/files")) {
+      body = "a file";
     }
-    return api.client.exchange(operation.method(), path, body, ApiClient.authorization(token));
+    return api.client.exchange(
+        operation.method(), path, validBody || body == null ? body : "{", headers);
   }
 
   /** One of the user's: its code, or its id for who ends it. */
@@ -535,7 +460,7 @@ class AuthorisationIT {
             person(Who.MEMBER).userId(),
             UUID.randomUUID(),
             "text",
-            "hello",
+            MESSAGE_TEXT,
             ApiFixture.now(),
             null);
     api.messages.append(List.of(draft));

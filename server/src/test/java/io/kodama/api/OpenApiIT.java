@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +57,9 @@ class OpenApiIT {
       assertThat(api.description().schemes(operation))
           .as(operation.name())
           .containsExactlyElementsOf(expected);
+      assertThat(api.description().permission(operation))
+          .as("x-permission of " + operation.name())
+          .isEqualTo(endpoint.permission().name().toLowerCase(Locale.ROOT));
       assertThat(api.description().statuses(operation)).contains("422", "500", "503");
       assertThat(api.description().statuses(operation).contains("413"))
           .as(operation.name())

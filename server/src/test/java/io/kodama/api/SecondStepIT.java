@@ -86,6 +86,17 @@ class SecondStepIT {
   }
 
   @Test
+  void shouldRejectATicketFromBeforeThePasswordWasReset() {
+    List<String> codes = turnOn();
+    String ticket = login().text("ticket");
+    String link = api.admin().post("/admin/users/" + ann.id() + "/reset").text("code");
+    api.client.call(
+        null, "POST", "/auth/reset", Map.of("code", link, "password", "staple in the rain"));
+
+    assertThat(goOn(ticket, codes.getFirst()).code()).isEqualTo("identity_invalid");
+  }
+
+  @Test
   void shouldEndWithThePasswordOrByAnAdministrator() {
     Map<String, String> wrong = Map.of("password", "a guess");
     assertThat(ann.post("/auth/second-step", wrong).code()).isEqualTo("wrong_password");

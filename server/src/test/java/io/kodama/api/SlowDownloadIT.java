@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.files.Source;
+import io.kodama.message.UserId;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
@@ -36,7 +37,7 @@ class SlowDownloadIT {
   @Test
   void shouldHandTheKernelLittleMoreThanTheReaderTakes(@TempDir Path folder) throws IOException {
     Source file = new Source.Local(Files.write(folder.resolve("file"), new byte[BYTES]), BYTES);
-    Answer answer = Answer.ok(new Answer.FilePart(file, 0, BYTES, "text/plain"));
+    Answer answer = Answer.ok(new Answer.FilePart(file, 0, BYTES, "text/plain", new UserId(1)));
     int port =
         vertx
             .createHttpServer()

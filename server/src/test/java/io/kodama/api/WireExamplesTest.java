@@ -86,7 +86,7 @@ class WireExamplesTest {
           entry("subscribeDevice", DeviceRoutes.Wanted.class),
           entry("putNotificationSettings", NotificationRoutes.General.class),
           entry("putRoomNotificationSettings", NotificationRoutes.SetOfRoom.class),
-          entry("createUsers", AdminRoutes.NewUsers.class),
+          entry("createUsers", ProvisioningRoutes.NewUsers.class),
           entry("issueTokens", AdminRoutes.Wanted.class),
           entry("createRooms", AdminRoomRoutes.NewRooms.class),
           entry("nameAdmins", AdminRoutes.Admins.class),

@@ -17,6 +17,7 @@ import io.kodama.auth.AccessTokens.Reason;
 import io.kodama.auth.AccessTokens.Verified;
 import io.kodama.message.DeviceId;
 import io.kodama.message.UserId;
+import io.kodama.store.Credential;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -40,10 +41,11 @@ class AccessTokensTest {
 
   @Test
   void shouldSayWhoseATokenIs() {
+    Credential firstEpoch = Credential.NONE.withOwner(new Credential.Holder(ALICE, 0, 0));
     assertThat(tokens.verify(tokens.issue(ALICE, PHONE, true, Duration.ofMinutes(15))))
-        .isEqualTo(new Verified.Valid(ALICE, PHONE, 0, true, NOW.plusSeconds(900)));
+        .isEqualTo(new Verified.Valid(ALICE, PHONE, firstEpoch, true, NOW.plusSeconds(900), null));
     assertThat(tokens.verify(tokens.issue(ALICE, null, false, Duration.ofMinutes(15))))
-        .isEqualTo(new Verified.Valid(ALICE, null, 0, false, NOW.plusSeconds(900)));
+        .isEqualTo(new Verified.Valid(ALICE, null, firstEpoch, false, NOW.plusSeconds(900), null));
   }
 
   @Test

@@ -277,13 +277,16 @@ final class GatewayFixture implements AutoCloseable {
             "",
             "",
             new TokenHash("hash" + id),
-            now.plusSeconds(600)),
+            now.plusSeconds(600),
+            Long.MAX_VALUE),
         now);
     return tokens.issue(user, null, id, false, Duration.ofMinutes(10));
   }
 
   void signOut(UserId user) {
-    signIns.revokeSignIns(user, 0, Instant.now());
+    signIns
+        .signIns(user, Instant.now())
+        .forEach(one -> signIns.revokeSignIn(user, one.id(), Instant.now()));
   }
 
   /** A token whose sign-in has ended, and every server knows. */

@@ -86,7 +86,8 @@ public final class Passkeys {
    * @param team what the device calls it
    */
   public Ceremony toMake(User user, String server, String team) {
-    String ticket = tickets.issue(Purpose.NEW_PASSKEY, Map.of(USER, user.userId().toString()));
+    String ticket =
+        tickets.issue(Purpose.NEW_PASSKEY, Map.of(USER, user.userId().toString()), user.userId());
     Profile profile = new Profile(user.username(), user.displayName());
     return toMake(ticket, user.userId(), profile, store.of(user.userId()), server, team);
   }

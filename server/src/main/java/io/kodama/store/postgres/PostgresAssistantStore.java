@@ -4,6 +4,7 @@ import io.kodama.message.UserId;
 import io.kodama.store.Actor;
 import io.kodama.store.AssistantStore;
 import io.kodama.store.AuditStore.Action;
+import io.kodama.store.Credential;
 import io.kodama.store.TokenHash;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -37,6 +38,8 @@ public final class PostgresAssistantStore implements AssistantStore {
             statement.set("user_id", assistant.userId().value());
             statement.set("name", assistant.name());
             statement.set("now", assistant.createdAt());
+            statement.set("issuer", assistant.issuer().encode());
+            statement.set("expires_at", assistant.expiresAt());
             statement.set("most", MOST);
             if (statement.update() == 0) {
               return false;
@@ -78,7 +81,9 @@ public final class PostgresAssistantStore implements AssistantStore {
         new UserId(row.getLong(2)),
         row.getString(3),
         Rows.instant(row, 4),
-        row.getObject(5) == null ? null : Rows.instant(row, 5));
+        Rows.instantOrNull(row, 5),
+        Credential.parse(row.getString(6)),
+        Rows.instantOrNull(row, 7));
   }
 
   @Override

@@ -30,8 +30,8 @@ public final class PostgresExternalIdStore implements ExternalIdStore {
             "find what an application made", connection -> find(connection, kind, externalIds));
   }
 
-  private static Map<String, Long> find(
-      Connection connection, Kind kind, Collection<String> externalIds) throws SQLException {
+  static Map<String, Long> find(Connection connection, Kind kind, Collection<String> externalIds)
+      throws SQLException {
     Map<String, Long> found = new HashMap<>();
     try (Query statement = FIND.on(connection)) {
       statement.set("kind", word(kind));
@@ -46,18 +46,22 @@ public final class PostgresExternalIdStore implements ExternalIdStore {
     if (ids.isEmpty()) {
       return Map.of();
     }
-    List<Entry<String, Long>> pairs = List.copyOf(ids.entrySet());
     return database.transact(
         "note what an application makes",
         connection -> {
-          try (Query statement = CLAIM.on(connection)) {
-            statement.set("kind", word(kind));
-            statement.setTexts("external_ids", pairs, Entry::getKey);
-            statement.setLongs("ids", pairs, Entry::getValue);
-            statement.update();
-          }
+          insert(connection, kind, ids);
           return find(connection, kind, ids.keySet());
         });
+  }
+
+  static void insert(Connection connection, Kind kind, Map<String, Long> ids) throws SQLException {
+    List<Entry<String, Long>> pairs = List.copyOf(ids.entrySet());
+    try (Query statement = CLAIM.on(connection)) {
+      statement.set("kind", word(kind));
+      statement.setTexts("external_ids", pairs, Entry::getKey);
+      statement.setLongs("ids", pairs, Entry::getValue);
+      statement.update();
+    }
   }
 
   private static String word(Kind kind) {

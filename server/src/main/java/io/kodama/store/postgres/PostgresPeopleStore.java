@@ -5,6 +5,7 @@ import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
 import io.kodama.store.AuditStore.Action;
+import io.kodama.store.Credential;
 import io.kodama.store.PeopleStore;
 import io.kodama.store.Slice;
 import io.kodama.store.Standing;
@@ -28,8 +29,6 @@ public final class PostgresPeopleStore implements PeopleStore {
   private static final Sql LOCK_ADMINS = Sql.of("people", "lock_admins");
   private static final Sql LOCK_PERSON = Sql.of("people", "lock_person");
   private static final Sql CHANGE = Sql.of("people", "change_person");
-  private static final Sql STANDING = Sql.of("people", "standing_of_user");
-  private static final Sql SHUT_OUT = Sql.of("people", "shut_out");
 
   private static final Sql LOCK_USER = Sql.of("people", "lock_user");
 
@@ -118,8 +117,9 @@ public final class PostgresPeopleStore implements PeopleStore {
           if (change.displayName().isPresent()) {
             PostgresUserStore.rename(connection, user, change.displayName().get());
           }
-          if (deactivated && !before.deactivated()) {
-            shutOut(connection, user, now);
+          if (deactivated != before.deactivated()) {
+            // Also on reactivation: nothing that was issued in between may start to work.
+            CredentialRevocation.revokeAll(connection, user, Credential.NONE, now);
           }
           Person after = lock(connection, user).orElseThrow();
           tell(new AuditLog(connection, by, now), before, after);
@@ -149,6 +149,7 @@ public final class PostgresPeopleStore implements PeopleStore {
           }
           Removal removal = new Removal(connection, database.remoteInTransaction(), user);
           List<Departure> left = removal.leaveRooms(now);
+          CredentialRevocation.revokeAll(connection, user, Credential.NONE, now);
           removal.forget();
           new AuditLog(connection, by, now).add(Action.USER_REMOVED, user.toString());
           return new Removed.Done(left, standing(connection, user));
@@ -206,10 +207,7 @@ public final class PostgresPeopleStore implements PeopleStore {
   }
 
   private static Standing standing(Connection connection, UserId user) throws SQLException {
-    try (Query statement = STANDING.on(connection)) {
-      statement.set("user_id", user.value());
-      return statement.one(Rows::standing).orElseThrow();
-    }
+    return PostgresUserStore.standings(connection, List.of(user), true).getFirst();
   }
 
   private static Optional<Person> lock(Connection connection, UserId user) throws SQLException {
@@ -231,14 +229,6 @@ public final class PostgresPeopleStore implements PeopleStore {
       statement.set("is_admin", admin);
       statement.set("deactivated", deactivated);
       statement.set("user_id", user.value());
-      statement.update();
-    }
-  }
-
-  private static void shutOut(Connection connection, UserId user, Instant now) throws SQLException {
-    try (Query statement = SHUT_OUT.on(connection)) {
-      statement.set("user_id", user.value());
-      statement.set("now", now);
       statement.update();
     }
   }

@@ -3,6 +3,7 @@ package io.kodama.store.postgres;
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
 import io.kodama.store.AuditStore.Action;
+import io.kodama.store.Credential;
 import io.kodama.store.ResetStore;
 import io.kodama.store.TokenHash;
 import io.kodama.store.UserStore.User;
@@ -17,11 +18,6 @@ public final class PostgresResetStore implements ResetStore {
   private static final Sql INSERT = Sql.of("resets", "insert_reset");
   private static final Sql FIND = Sql.of("resets", "user_of_reset");
   private static final Sql TAKE = Sql.of("resets", "take_reset");
-  private static final Sql CHANGE_PASSWORD =
-      Sql.together(
-          Sql.of("users", "set_password"),
-          Sql.of("sign_ins", "revoke_sign_ins"),
-          Sql.of("resets", "delete_resets"));
 
   private final PostgresDatabase database;
 
@@ -34,7 +30,9 @@ public final class PostgresResetStore implements ResetStore {
     return database.transact(
         "add a code for a new password",
         connection -> {
+          long epoch = PostgresTokenStore.epochOf(connection, by.userId());
           try (Query statement = INSERT.on(connection)) {
+            statement.set("issuer", by.credential().delegatedTo(user, epoch).encode());
             statement.set("hash", code.value());
             statement.set("now", now);
             statement.set("expires_at", expiresAt);
@@ -49,17 +47,17 @@ public final class PostgresResetStore implements ResetStore {
   }
 
   @Override
-  public Optional<User> find(TokenHash code, Instant now) {
+  public Optional<Link> find(TokenHash code, Instant now) {
     return database.autocommit(
-        "find a code for a new password", connection -> user(connection, FIND, code, now));
+        "find a code for a new password", connection -> link(connection, FIND, code, now));
   }
 
-  private static Optional<User> user(Connection connection, Sql sql, TokenHash code, Instant now)
+  private static Optional<Link> link(Connection connection, Sql sql, TokenHash code, Instant now)
       throws SQLException {
     try (Query statement = sql.on(connection)) {
       statement.set("hash", code.value());
       statement.set("now", now);
-      return statement.one(Rows::user);
+      return statement.one(row -> new Link(Rows.user(row), Credential.parse(row.getString(6))));
     }
   }
 
@@ -68,16 +66,10 @@ public final class PostgresResetStore implements ResetStore {
     return database.transact(
         "set a new password",
         connection -> {
-          Optional<User> user = user(connection, TAKE, code, now);
+          Optional<User> user = link(connection, TAKE, code, now).map(Link::user);
           if (user.isPresent()) {
             UserId id = user.get().userId();
-            try (Query statement = CHANGE_PASSWORD.on(connection)) {
-              statement.set("password_hash", passwordHash);
-              statement.set("user_id", id.value());
-              statement.set("now", now);
-              statement.set("family_id", 0);
-              statement.run();
-            }
+            PostgresUserStore.changePassword(connection, id, passwordHash, Credential.NONE, now);
             new AuditLog(connection, new Actor(id, null, address), now)
                 .add(Action.PASSWORD_RESET, id.toString());
           }

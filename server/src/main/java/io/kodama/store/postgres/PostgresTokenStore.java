@@ -25,7 +25,7 @@ public final class PostgresTokenStore implements TokenStore {
   private static final Sql REVOKE_BY_TOKEN = Sql.of("sign_ins", "revoke_family_of_token");
   private static final Sql SIGN_INS = Sql.of("sign_ins", "sign_ins_of_user");
   private static final Sql REVOKE_SIGN_IN = Sql.of("sign_ins", "revoke_sign_in");
-  private static final Sql REVOKE_SIGN_INS = Sql.of("sign_ins", "revoke_sign_ins");
+  private static final Sql EPOCH = Sql.of("credentials", "epoch_of_user");
   private static final Sql SIGNED_IN_FROM = Sql.of("sign_ins", "has_signed_in_from");
   private static final Sql SIGNED_IN_ON = Sql.of("sign_ins", "has_signed_in_on");
   private static final Sql REVOKED_SINCE = Sql.of("sign_ins", "revoked_since");
@@ -52,6 +52,7 @@ public final class PostgresTokenStore implements TokenStore {
             statement.set("device_id", signIn.deviceId().value());
             statement.set("client", signIn.client());
             statement.set("network", signIn.network());
+            statement.set("epoch", signIn.epoch());
             statement.set("now", now);
             if (statement.update() == 0) {
               return false;
@@ -98,25 +99,32 @@ public final class PostgresTokenStore implements TokenStore {
 
   @Override
   public boolean revokeSignIn(UserId user, long signInId, Instant now) {
-    return revoke("revoke sign-in", REVOKE_SIGN_IN, user, signInId, now) > 0;
-  }
-
-  @Override
-  public void revokeSignIns(UserId user, long except, Instant now) {
-    revoke("revoke sign-ins", REVOKE_SIGN_INS, user, except, now);
-  }
-
-  private int revoke(String what, Sql sql, UserId user, long signInId, Instant now) {
     return database.autocommit(
-        what,
+        "revoke sign-in",
         connection -> {
-          try (Query statement = sql.on(connection)) {
+          try (Query statement = REVOKE_SIGN_IN.on(connection)) {
             statement.set("now", now);
             statement.set("user_id", user.value());
             statement.set("family_id", signInId);
-            return statement.update();
+            return statement.update() > 0;
           }
         });
+  }
+
+  @Override
+  public long epochOf(UserId user) {
+    return database.autocommit("read a credential epoch", connection -> epochOf(connection, user));
+  }
+
+  /** Returns 0 for no user. */
+  static long epochOf(Connection connection, @Nullable UserId user) throws SQLException {
+    if (user == null) {
+      return 0;
+    }
+    try (Query statement = EPOCH.on(connection)) {
+      statement.set("user_id", user.value());
+      return statement.one(row -> row.getLong(1)).orElse(0L);
+    }
   }
 
   @Override
@@ -197,6 +205,7 @@ public final class PostgresTokenStore implements TokenStore {
 
   private static ApiKey apiKey(ResultSet row) throws SQLException {
     return new ApiKey(
+        row.getLong(5),
         row.getString(1),
         rights(row.getArray(2)),
         Rows.instant(row, 3),

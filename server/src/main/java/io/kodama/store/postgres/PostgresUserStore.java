@@ -5,7 +5,9 @@ import io.kodama.message.UserId;
 import io.kodama.store.Actor;
 import io.kodama.store.Admission;
 import io.kodama.store.AuditStore.Action;
+import io.kodama.store.Credential;
 import io.kodama.store.IdentityStore.NewIdentity;
+import io.kodama.store.Provisioning;
 import io.kodama.store.Standing;
 import io.kodama.store.TokenHash;
 import io.kodama.store.UserStore;
@@ -39,13 +41,12 @@ public final class PostgresUserStore implements UserStore {
   private static final Sql CONTAINING = Sql.of("users", "users_containing");
   private static final Sql READING = Sql.of("profiles", "reading_of_user");
   private static final Sql RENAME = Sql.of("users", "rename_user");
-  private static final Sql CHANGE_PASSWORD =
-      Sql.together(Sql.of("users", "set_password"), Sql.of("sign_ins", "revoke_sign_ins"));
+  private static final Sql SET_PASSWORD = Sql.of("users", "set_password");
   private static final Sql REPLACE_HASH = Sql.of("users", "replace_password_hash");
-  private static final Sql SWITCH_OFF =
-      Sql.together(Sql.of("users", "switch_off_user"), Sql.of("sign_ins", "revoke_sign_ins"));
+  private static final Sql SWITCH_OFF = Sql.of("users", "switch_off_user");
   private static final Sql SWITCHED_OFF = Sql.of("users", "switched_off_users");
   private static final Sql STANDINGS = Sql.of("people", "standings_since");
+  private static final Sql STANDINGS_OF = Sql.of("people", "standings_of_users");
   private static final Sql MAKE_ADMINS = Sql.of("users", "make_admins");
 
   private final PostgresDatabase database;
@@ -180,7 +181,17 @@ public final class PostgresUserStore implements UserStore {
         .toList();
   }
 
-  private static Map<String, User> insertAll(Connection connection, Map<String, NewUser> byKey)
+  @Override
+  public Provisioning provision(
+      List<Provisioning.Request> requests, boolean rejectExisting, Actor by, Instant now) {
+    return database.transact(
+        "provision " + requests.size() + " users",
+        connection ->
+            new UserProvisioning(connection, rejectExisting)
+                .run(requests, new AuditLog(connection, by, now)));
+  }
+
+  static Map<String, User> insertAll(Connection connection, Map<String, NewUser> byKey)
       throws SQLException {
     Collection<NewUser> users = byKey.values();
     try (Query statement = INSERT_ALL.on(connection)) {
@@ -225,7 +236,8 @@ public final class PostgresUserStore implements UserStore {
         connection -> {
           try (Query statement = CREDENTIALS.on(connection)) {
             statement.set("username", Rows.key(username));
-            return statement.one(row -> new Credentials(Rows.user(row), row.getString(6)));
+            return statement.one(
+                row -> new Credentials(Rows.user(row), row.getString(6), row.getLong(7)));
           }
         });
   }
@@ -299,19 +311,35 @@ public final class PostgresUserStore implements UserStore {
   }
 
   @Override
-  public void changePassword(UserId id, String passwordHash, long staying, Instant now) {
-    database.autocommit(
-        "change password",
-        connection -> {
-          try (Query statement = CHANGE_PASSWORD.on(connection)) {
-            statement.set("password_hash", passwordHash);
-            statement.set("user_id", id.value());
-            statement.set("now", now);
-            statement.set("family_id", staying);
-            statement.run();
-            return true;
-          }
-        });
+  public List<Standing> standings(Collection<UserId> ids) {
+    return database.autocommit(
+        "find the status of users", connection -> standings(connection, ids, false));
+  }
+
+  static List<Standing> standings(Connection connection, Collection<UserId> ids, boolean withFormer)
+      throws SQLException {
+    try (Query statement = STANDINGS_OF.on(connection)) {
+      statement.setLongs("user_ids", ids, UserId::value);
+      statement.set("with_former", withFormer);
+      return statement.all(Rows::standing);
+    }
+  }
+
+  @Override
+  public void changePassword(UserId id, String passwordHash, Credential kept, Instant now) {
+    database.transact(
+        "change password", connection -> changePassword(connection, id, passwordHash, kept, now));
+  }
+
+  static int changePassword(
+      Connection connection, UserId id, String passwordHash, Credential kept, Instant now)
+      throws SQLException {
+    CredentialRevocation.revokeAll(connection, id, kept, now);
+    try (Query statement = SET_PASSWORD.on(connection)) {
+      statement.set("password_hash", passwordHash);
+      statement.set("user_id", id.value());
+      return statement.update();
+    }
   }
 
   @Override
@@ -333,10 +361,9 @@ public final class PostgresUserStore implements UserStore {
     database.transact(
         "switch off user",
         connection -> {
+          CredentialRevocation.revokeAll(connection, id, Credential.NONE, now);
           try (Query statement = SWITCH_OFF.on(connection)) {
             statement.set("user_id", id.value());
-            statement.set("now", now);
-            statement.set("family_id", 0);
             statement.run();
             return true;
           }

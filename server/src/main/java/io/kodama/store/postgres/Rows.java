@@ -106,7 +106,10 @@ final class Rows {
         row.getBoolean(2),
         row.getBoolean(3),
         PostgresTokenStore.rights(row.getArray(4)),
-        instant(row, 5));
+        instant(row, 5),
+        row.getBoolean(6),
+        row.getLong(7),
+        row.getLong(8));
   }
 
   static Role role(String word) {

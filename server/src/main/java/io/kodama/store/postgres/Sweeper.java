@@ -29,6 +29,7 @@ final class Sweeper implements AutoCloseable {
   private static final Sql DELETE_OLD =
       Sql.together(
           Sql.of("people", "delete_old_codes"),
+          Sql.of("credentials", "delete_expired_tokens"),
           Sql.of("audit", "delete_old_refusals"),
           Sql.of("profiles", "end_statuses"));
 

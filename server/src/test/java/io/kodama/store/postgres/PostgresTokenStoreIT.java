@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.message.DeviceId;
 import io.kodama.message.UserId;
+import io.kodama.store.Actor;
+import io.kodama.store.Credential;
+import io.kodama.store.CredentialStore;
 import io.kodama.store.TokenHash;
 import io.kodama.store.TokenStore.ApiKey;
 import io.kodama.store.TokenStore.Exchange;
@@ -52,7 +55,11 @@ class PostgresTokenStoreIT {
     return new TokenHash("hash" + store.ids.incrementAndGet());
   }
 
-  private record Family(long id, UserId user, TokenHash first) {}
+  private record Family(long id, UserId user, TokenHash first) {
+    Credential credential() {
+      return Credential.ofSession(user, id);
+    }
+  }
 
   private static Family family() {
     Family family = new Family(store.ids.incrementAndGet(), store.user(), hash());
@@ -63,7 +70,7 @@ class PostgresTokenStoreIT {
   private static void start(Family family) {
     store.tokens.startFamily(
         new NewSignIn(
-            family.id(), family.user(), PHONE, "a phone", "192.0.2.7", family.first(), EXPIRY),
+            family.id(), family.user(), PHONE, "a phone", "192.0.2.7", family.first(), EXPIRY, 0),
         NOW);
   }
 
@@ -83,16 +90,27 @@ class PostgresTokenStoreIT {
     String name = store.users.find(one.user()).orElseThrow().username();
     Instant unstorable = Instant.parse("+300000-01-01T00:00:00Z");
 
-    assertThatThrownBy(() -> store.users.changePassword(one.user(), "new", one.id(), unstorable))
+    assertThatThrownBy(
+            () -> store.users.changePassword(one.user(), "new", one.credential(), unstorable))
         .isInstanceOf(UnstorableException.class);
     assertThat(store.users.credentials(name).orElseThrow().passwordHash()).isNotEqualTo("new");
     assertThat(store.tokens.signIns(one.user(), NOW)).hasSize(2);
 
-    store.users.changePassword(one.user(), "new", one.id(), NOW);
+    store.users.changePassword(one.user(), "new", one.credential(), NOW);
     assertThat(store.users.credentials(name).orElseThrow().passwordHash()).isEqualTo("new");
     assertThat(store.tokens.signIns(one.user(), NOW))
         .extracting(SignIn::id)
         .containsExactly(one.id());
+  }
+
+  @Test
+  void shouldNotStartASessionWithAPasswordThatWasChangedMeanwhile() {
+    Family late = new Family(store.ids.incrementAndGet(), store.user(), hash());
+    store.users.changePassword(late.user(), "new", Credential.NONE, NOW);
+
+    start(late);
+
+    assertThat(store.tokens.signIns(late.user(), NOW)).isEmpty();
   }
 
   @Test
@@ -115,9 +133,10 @@ class PostgresTokenStoreIT {
         .extracting(SignIn::id)
         .containsExactly(other.id());
 
-    store.tokens.revokeSignIns(one.user(), other.id(), NOW);
+    CredentialStore credentials = new PostgresCredentialStore(store.database);
+    credentials.revokeAll(one.user(), other.credential(), Actor.OPERATOR, NOW);
     assertThat(store.tokens.signIns(one.user(), NOW)).hasSize(1);
-    store.tokens.revokeSignIns(one.user(), 0, NOW);
+    credentials.revokeAll(one.user(), Credential.NONE, Actor.OPERATOR, NOW);
     assertThat(store.tokens.signIns(one.user(), NOW)).isEmpty();
     assertThat(store.tokens.revokedSince(NOW))
         .contains(new RevokedSignIn(one.id(), NOW), new RevokedSignIn(other.id(), NOW));
@@ -227,7 +246,7 @@ class PostgresTokenStoreIT {
     store.tokens.addApiKey("shop", hash, Set.of(Right.READ), NOW);
 
     assertThat(store.tokens.apiKey(hash))
-        .contains(new ApiKey("shop", Set.of(Right.READ), NOW, Optional.empty()));
+        .contains(new ApiKey(1, "shop", Set.of(Right.READ), NOW, Optional.empty()));
     assertThat(store.tokens.apiKey(hash())).isEmpty();
     assertThatThrownBy(
             () -> store.tokens.addApiKey("shop", hash(), EnumSet.allOf(Right.class), NOW))
@@ -238,7 +257,8 @@ class PostgresTokenStoreIT {
     store.tokens.addApiKey("shop", hash(), EnumSet.allOf(Right.class), NOW.plusSeconds(2));
     assertThat(store.tokens.apiKeys())
         .containsExactly(
-            new ApiKey("shop", Set.of(Right.READ), NOW, Optional.of(NOW.plusSeconds(1))),
-            new ApiKey("shop", EnumSet.allOf(Right.class), NOW.plusSeconds(2), Optional.empty()));
+            new ApiKey(1, "shop", Set.of(Right.READ), NOW, Optional.of(NOW.plusSeconds(1))),
+            new ApiKey(
+                3, "shop", EnumSet.allOf(Right.class), NOW.plusSeconds(2), Optional.empty()));
   }
 }

@@ -68,7 +68,7 @@ class PostgresUserStoreIT {
     User ann = store.users.create(named("Ann", "Ann A.")).orElseThrow();
 
     assertThat(store.users.create(named("aNN", "x"))).isEmpty();
-    assertThat(store.users.credentials("ANN")).contains(new Credentials(ann, "hash of Ann"));
+    assertThat(store.users.credentials("ANN")).contains(new Credentials(ann, "hash of Ann", 0));
     assertThat(store.users.credentials("bob")).isEmpty();
     assertThat(store.users.find(ann.userId())).contains(ann);
   }

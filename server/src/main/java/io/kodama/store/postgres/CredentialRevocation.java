@@ -1,0 +1,75 @@
+package io.kodama.store.postgres;
+
+import io.kodama.message.UserId;
+import io.kodama.store.Credential;
+import io.kodama.store.Credential.Holder;
+import io.kodama.store.RevokedCredentialException;
+import io.kodama.store.Standing;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The one operation that revokes all credentials of a user, and its counterpart for transactions
+ * that issue a credential. Both lock the user's row. A credential is therefore either issued before
+ * the revocation, which then removes it, or refused after it.
+ */
+final class CredentialRevocation {
+
+  private static final Sql REVOKE_ALL =
+      Sql.together(
+          Sql.of("credentials", "next_epoch"),
+          Sql.of("credentials", "revoke_stored"),
+          Sql.of("credentials", "unsubscribe_devices"));
+  private static final Sql LOCK = Sql.of("credentials", "lock_standings");
+  private static final Sql IS_REVOKED = Sql.of("credentials", "is_revoked");
+
+  private CredentialRevocation() {}
+
+  /**
+   * Must run in a transaction.
+   *
+   * @param kept the user's own credential that stays valid, or {@link Credential#NONE}
+   * @throws RevokedCredentialException if {@code kept} was already revoked
+   */
+  static void revokeAll(Connection connection, UserId user, Credential kept, Instant now)
+      throws SQLException {
+    requireValid(connection, kept);
+    try (Query statement = REVOKE_ALL.on(connection)) {
+      statement.set("user_id", user.value());
+      statement.set("kept", kept.id());
+      statement.set("now", now);
+      statement.run();
+    }
+  }
+
+  /**
+   * Checks a credential against the database and keeps it from being revoked until the transaction
+   * ends. A server learns of a revocation only within a second; without this check a stolen token
+   * could be exchanged for a new credential in that time.
+   *
+   * @throws RevokedCredentialException if it was revoked
+   */
+  static void requireValid(Connection connection, Credential credential) throws SQLException {
+    Holder owner = credential.owner();
+    if (owner == null) {
+      return;
+    }
+    List<Standing> standings;
+    try (Query statement = LOCK.on(connection)) {
+      statement.setLongs("user_ids", credential.users(), UserId::value);
+      standings = statement.all(Rows::standing);
+    }
+    boolean accepted =
+        credential.isAcceptedBy(
+            user ->
+                standings.stream().filter(one -> one.userId().equals(user)).findAny().orElse(null));
+    try (Query statement = IS_REVOKED.on(connection)) {
+      statement.set("id", owner.id());
+      if (!accepted || statement.one(row -> row.getBoolean(1)).orElseThrow()) {
+        throw new RevokedCredentialException();
+      }
+    }
+  }
+}
