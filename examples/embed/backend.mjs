@@ -11,7 +11,10 @@ async function admin(what, body) {
 }
 
 // Each start does this again: who and what has its external_id is there already.
-const people = await admin("users", { users: [{ username: "seller", external_id: "1" }, { username: "customer", external_id: "2" }] });
+const people = await admin("users", {
+  users: [{ username: "seller", external_id: "1" }, { username: "customer", external_id: "2" }],
+  reject_existing: true, // never return another person's account that has the same username
+});
 const [room] = await admin("rooms", {
   rooms: [{ room_type: "group", name: "Order 4711", external_id: "4711", member_ids: people.map((one) => one.user_id) }],
 });

@@ -69,7 +69,10 @@ export async function kodama() {
     }
     return answer.status === 204 ? undefined : await answer.json();
   };
-  const person = async (name) => (await call("POST", "/admin/users", { users: [{ username: name, display_name: name }] })).users[0].user_id;
+  const person = async (name) => {
+    const user = { username: name, display_name: name, external_id: `example ${name}` };
+    return (await call("POST", "/admin/users", { users: [user], reject_existing: true })).users[0].user_id;
+  };
   /** The same one at each start, as its name is its `external_id`. */
   const room = async (name, owner, type = "group") => {
     const wanted = { room_type: type, name, external_id: `example ${name}`, member_ids: [owner] };

@@ -17,6 +17,7 @@ import type {
   AuditRange,
   CallOptions,
   Channel,
+  CredentialPage,
   Credentials,
   Device,
   DeviceCursor,
@@ -626,7 +627,8 @@ export class AdminApi {
 
   /**
    * Up to 10,000; the answer is in the same order, and one that exists is returned as it is. One that
-   * has the same `externalId`, an id of the application's own, gets the new display name.
+   * has the same `externalId`, an id of the application's own, gets the new display name. Set
+   * `rejectExisting` if your users choose their names: an existing username then fails the call.
    */
   async createUsers(
     users: readonly {
@@ -634,9 +636,9 @@ export class AdminApi {
       readonly displayName?: string | undefined;
       readonly externalId?: string | undefined;
     }[],
-    options?: CallOptions,
+    options?: CallOptions & { readonly rejectExisting?: boolean | undefined },
   ): Promise<readonly { readonly userId: string; readonly username: string }[]> {
-    const body = { users: users.map(toWire) };
+    const body = { users: users.map(toWire), reject_existing: options?.rejectExisting };
     const answer = await this.#calls.call<{ users: { userId: string; username: string }[] }>(
       "POST",
       "/admin/users",
@@ -776,7 +778,24 @@ export class AdminApi {
     return (await this.#calls.call<{ signIns: SignIn[] }>("GET", path, undefined, options)).signIns;
   }
 
-  /** Signs somebody out on one device, or without `signInId` everywhere. */
+  /** A page of a user's sessions, tokens, links and webhooks, without their secrets. */
+  credentials(userId: string, cursor?: string, options?: CallOptions): Promise<CredentialPage> {
+    const path = `/admin/users/${encodeURIComponent(userId)}/credentials`;
+    const query = cursor === undefined ? "" : `?cursor=${encodeURIComponent(cursor)}`;
+    return this.#calls.call("GET", path + query, undefined, options);
+  }
+
+  revokeCredential(userId: string, credentialId: string, options?: CallOptions): Promise<void> {
+    const path = `/admin/users/${encodeURIComponent(userId)}/credentials`;
+    return this.#calls.call(
+      "DELETE",
+      `${path}/${encodeURIComponent(credentialId)}`,
+      undefined,
+      options,
+    );
+  }
+
+  /** Ends one session of a user, or without `signInId` revokes all of the user's credentials. */
   endSignIn(userId: string, signInId?: string, options?: CallOptions): Promise<void> {
     const all = `/admin/users/${encodeURIComponent(userId)}/sign-ins`;
     const path = signInId === undefined ? all : `${all}/${encodeURIComponent(signInId)}`;

@@ -516,6 +516,8 @@ export interface Assistant {
   readonly createdAt: string;
   /** To the hour; absent for never. */
   readonly usedAt?: string;
+  /** Present if it was created with a token that an administrator or an API key issued. */
+  readonly expiresAt?: string;
 }
 
 /** A new one; its token is told this once. */
@@ -1221,6 +1223,30 @@ export interface SignIn {
   readonly lastUsedAt: string;
   /** Whether it is the one that asks. */
   readonly current: boolean;
+}
+
+/** A long-lived credential of a user, without its secret. */
+export interface UserCredential {
+  readonly credentialId: string;
+  /**
+   * `session`, `access_token`, `mcp_token`, `bot_token`, `invitation`, `password_reset`,
+   * `incoming_webhook` or `outgoing_webhook`. Later servers may add more.
+   */
+  readonly kind: string;
+  readonly name?: string;
+  /** The room of a webhook. */
+  readonly roomId?: string;
+  /** The id of the administrator who issued it. */
+  readonly issuedBy?: string;
+  readonly createdAt: string;
+  readonly expiresAt?: string;
+  readonly lastUsedAt?: string;
+}
+
+export interface CredentialPage {
+  readonly credentials: readonly UserCredential[];
+  /** Absent on the last page. */
+  readonly nextCursor?: string;
 }
 
 export interface AccessToken {

@@ -138,6 +138,7 @@ const CALLS: Record<string, (api: KodamaApi, body: never) => Promise<unknown>> =
   getInvitation: (api) => api.invitation("4bxl0k3w8qk1t9z5"),
   listPeople: (api) => api.admin.people({ query: "a" }),
   changePerson: (api, body) => api.admin.changePerson("1", body),
+  listCredentials: (api) => api.admin.credentials("1"),
   listSignInsOfUser: (api) => api.admin.signIns("1"),
   previewPeople: (api) => api.admin.previewPeople(new Blob(["name,mail"])),
   getSettings: (api) => api.admin.settings(),
@@ -193,7 +194,8 @@ const CALLS: Record<string, (api: KodamaApi, body: never) => Promise<unknown>> =
   putRoomNotificationSettings: (api, body) => api.setRoomNotificationSettings("5", body),
   getStats: (api) => api.stats(),
   getOperations: (api) => api.admin.metrics(),
-  createUsers: (api, { users }: { users: never }) => api.admin.createUsers(users),
+  createUsers: (api, { users, rejectExisting }: { users: never; rejectExisting?: boolean }) =>
+    api.admin.createUsers(users, { rejectExisting }),
   issueTokens: (api, body: { userIds: string[]; expiresIn: number }) =>
     api.admin.createTokens(body.userIds, body.expiresIn),
   createRooms: (api, { rooms }: { rooms: never }) => api.admin.createRooms(rooms),

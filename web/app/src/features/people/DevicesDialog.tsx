@@ -1,5 +1,5 @@
-import type { Person, SignIn } from "@kodama/client";
-import { useEffect, useState } from "react";
+import type { Person, SignIn, UserCredential } from "@kodama/client";
+import { useCallback, useEffect, useState } from "react";
 import { clientName } from "../../browser/clientName";
 import { useAction } from "../../chat/action";
 import { useChat } from "../../chat/context";
@@ -9,8 +9,12 @@ import { useToday } from "../../i18n/today";
 import { Button } from "../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
 import { Empty, ErrorNotice } from "../../ui/Notice";
+import { CredentialList } from "./CredentialList";
 
-/** Where somebody is signed in, with a way to end that: a lost phone, for example. */
+/** Older ones appear as these are revoked. */
+const MAX_CREDENTIALS = 500;
+
+/** Lets an administrator see and revoke a user's sessions and other credentials. */
 export function DevicesDialog({
   person,
   onClose,
@@ -23,15 +27,25 @@ export function DevicesDialog({
   const dates = useDates();
   const today = useToday();
   const [signIns, setSignIns] = useState<readonly SignIn[]>();
+  const [credentials, setCredentials] = useState<readonly UserCredential[]>([]);
   const { run, busy, error } = useAction();
+  const { userId } = person;
+  const load = useCallback(async () => {
+    setSignIns(await admin.signIns(userId));
+    const all: UserCredential[] = [];
+    let cursor: string | undefined;
+    do {
+      const page = await admin.credentials(userId, cursor);
+      all.push(...page.credentials);
+      cursor = page.nextCursor;
+    } while (cursor !== undefined && all.length < MAX_CREDENTIALS);
+    setCredentials(all.filter(({ kind }) => kind !== "session"));
+  }, [admin, userId]);
   useEffect(() => {
-    void run(async () => setSignIns(await admin.signIns(person.userId)));
-  }, [admin, person.userId, run]);
-  const end = (signInId?: string) =>
-    void run(async () => {
-      await admin.endSignIn(person.userId, signInId);
-      setSignIns(await admin.signIns(person.userId));
-    });
+    void run(load);
+  }, [load, run]);
+  const end = (signInId?: string) => void run(() => admin.endSignIn(userId, signInId).then(load));
+  const revoke = (id: string) => void run(() => admin.revokeCredential(userId, id).then(load));
   return (
     <Dialog open onClose={onClose} title={t("devices.title", { name: person.displayName })}>
       <DialogBody>
@@ -52,9 +66,13 @@ export function DevicesDialog({
             </li>
           ))}
         </ul>
+        {credentials.length > 0 && (
+          <CredentialList credentials={credentials} busy={busy} onRevoke={revoke} />
+        )}
+        <p className="text-fine text-ink-soft">{t("devices.endAll.hint")}</p>
       </DialogBody>
       <DialogActions>
-        {signIns !== undefined && signIns.length > 1 && (
+        {signIns !== undefined && (
           <Button kind="danger" busy={busy} onClick={() => end()}>
             {t("devices.endAll")}
           </Button>

@@ -45,4 +45,8 @@ export const ACTIONS = [
   "bot_changed",
   "bot_renewed",
   "bot_removed",
+  "user_created",
+  "import_started",
+  "token_issued",
+  "credential_revoked",
 ] as const;

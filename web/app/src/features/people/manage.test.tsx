@@ -235,12 +235,30 @@ it("shouldShowWhereSomebodyIsSignedInAndEndThat", async () => {
   const phone = { signInId: "7", client: "", address: "192.0.2.0", lastUsedAt: BEN.createdAt };
   const signIns = vi.fn(async () => [phone]).mockResolvedValueOnce([phone]);
   const endSignIn = vi.fn(async () => undefined);
-  Object.assign(api, { signIns, endSignIn });
-  await choose("Devices");
+  Object.assign(api, { signIns, endSignIn, credentials: async () => ({ credentials: [] }) });
+  await choose("Devices and tokens");
   signIns.mockResolvedValue([]);
   await userEvent.click(await screen.findByRole("button", { name: "Sign out" }));
   expect(endSignIn).toHaveBeenCalledWith("u-ben", "7");
   expect(await screen.findByText("Not signed in anywhere")).toBeVisible();
+});
+
+it("shouldListEveryPageOfCredentialsAndRevokeOne", async () => {
+  const { api, choose } = show();
+  const session = { credentialId: "9", kind: "session", createdAt: BEN.createdAt };
+  const token = { credentialId: "8", kind: "mcp_token", name: "Desk", createdAt: BEN.createdAt };
+  let older = [token];
+  const credentials = async (_: string, cursor?: string) =>
+    cursor === "9" ? { credentials: older } : { credentials: [session], nextCursor: "9" };
+  const revokeCredential = vi.fn(async () => {
+    older = [];
+  });
+  Object.assign(api, { signIns: async () => [], credentials, revokeCredential });
+  await choose("Devices and tokens");
+  expect(await screen.findByText("Assistant token (MCP)")).toBeVisible();
+  await userEvent.click(screen.getByRole("button", { name: "Revoke" }));
+  expect(revokeCredential).toHaveBeenCalledWith("u-ben", "8");
+  await waitFor(() => expect(screen.queryByText("Assistant token (MCP)")).toBeNull());
 });
 
 it("shouldAskTheLogForAPersonAnActionAndWholeDays", async () => {

@@ -22,6 +22,16 @@ public final class AdminApi {
     return calls.call("POST", "/admin/users", Map.of("users", users), Users.class).users();
   }
 
+  /**
+   * Like {@link #createUsers}, but an existing username fails the whole call with {@code
+   * username_taken}, unless its external id is already known. Use this if your users choose their
+   * own names.
+   */
+  public List<User> createNewUsers(List<NewUser> users) {
+    Map<String, Object> body = Map.of("users", users, "reject_existing", true);
+    return calls.call("POST", "/admin/users", body, Users.class).users();
+  }
+
   /** Up to 10,000; without {@code expiresIn} the server's own lifetime. */
   public List<UserToken> createTokens(List<String> userIds, @Nullable Duration expiresIn) {
     Map<String, Object> body =

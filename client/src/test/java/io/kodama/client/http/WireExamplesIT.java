@@ -214,7 +214,12 @@ class WireExamplesIT {
                               b.get("file_quota_per_person").asLong()))),
           entry("listAudit", (api, b) -> api.admin().audit(null, null)),
           entry("getStats", (api, b) -> api.stats()),
-          entry("createUsers", (api, b) -> api.admin().createUsers(users(b.get("users")))),
+          entry(
+              "createUsers",
+              (api, b) ->
+                  b.has("reject_existing")
+                      ? api.admin().createNewUsers(users(b.get("users")))
+                      : api.admin().createUsers(users(b.get("users")))),
           entry(
               "issueTokens",
               (api, b) ->
