@@ -102,7 +102,7 @@ class ArchitectureTest {
     row("push.apns", "push", "push.http", "message", "store", "config");
     row("push.webhook", "push", "push.http", "message", "store", "config");
     row("push.log", "push", "message", "store");
-    row("push.memory", "push", "message", "store");
+    row("push.memory", "push", "message", "store", "runtime");
     row("push.rabbit", "push", "message", "store", "runtime");
     row("mail.smtp", "mail", "config");
     row("files.folder", "files", "message");
