@@ -53,6 +53,32 @@ test("should let a program write into a conversation until its address is delete
   expect((await write()).status).toBe(404);
 });
 
+test("should show a paused outgoing webhook to members, and let an admin resume it", async () => {
+  const ann = await account(url, "Ann");
+  const bob = await account(url, "Bob");
+  const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Archive" });
+  await ann.api.putMember(roomId, bob.userId, "admin");
+  await bob.api.addListener(roomId, `http://127.0.0.1:${await freePort()}/archive`);
+  await ann.api.putMember(roomId, bob.userId, "member");
+  const sectionOf = async (user: typeof ann) => {
+    const visitor = await Visitor.open(browser, url);
+    await visitor.comeBack(user, `/r/${roomId}`);
+    await openDetails(visitor.page);
+    return details(visitor.page).getByRole("region", { name: "Outgoing webhooks" });
+  };
+
+  const asMember = await sectionOf(bob);
+  await asMember.getByText("1 outgoing webhook is paused.").waitFor();
+  expect(await asMember.textContent()).not.toContain("127.0.0.1");
+
+  const confirm = (await sectionOf(ann)).getByRole("button", { name: "Confirm and resume" });
+  await confirm.click();
+  await confirm.waitFor({ state: "detached" });
+  const [listener] = await ann.api.listeners(roomId);
+  expect(listener?.userId).toBe(ann.userId);
+  expect(listener?.paused).toBeUndefined();
+});
+
 test("should say who took care of an alert", async () => {
   const ann = await account(url, "Ann");
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Alerts" });
