@@ -27,6 +27,10 @@ export function Listeners({ room: { roomId } }: { readonly room: Room }) {
             end={t("webhooks.end")}
             onEnd={() => listeners.change(() => api.removeListener(roomId, listener.listenerId))}
           >
+            <Troubles
+              listener={listener}
+              onAgain={() => listeners.change(() => api.tellAgain(roomId, listener.listenerId))}
+            />
             {listener.paused !== undefined && (
               <Paused
                 listener={listener}
@@ -35,10 +39,6 @@ export function Listeners({ room: { roomId } }: { readonly room: Room }) {
                 }
               />
             )}
-            <Troubles
-              listener={listener}
-              onAgain={() => listeners.change(() => api.tellAgain(roomId, listener.listenerId))}
-            />
           </Program>
         )}
       </ProgramSection>
