@@ -81,7 +81,7 @@ public final class NightlyBackups implements AutoCloseable {
     looking.startLater();
   }
 
-  void warnOfProblem() {
+  private void warnOfProblem() {
     place.problem().ifPresent(problem -> LOG.warn("nightly backups will fail: {}", problem));
   }
 

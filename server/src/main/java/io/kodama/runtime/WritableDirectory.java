@@ -48,7 +48,7 @@ public final class WritableDirectory {
 
   static String denied(Path directory, String user) {
     Path existing = nearestExisting(directory);
-    return "The user %s has no permission to write to %s%s. Run: %ssudo chown %s %s"
+    return "The user %s has no permission to write to %s%s. Choose another directory or, if only Kodama uses this one, run: %ssudo chown %s %s"
             .formatted(
                 user,
                 existing,
