@@ -1,5 +1,6 @@
 package io.kodama.store.postgres;
 
+import io.kodama.config.ConfigException;
 import io.kodama.config.DbConfig;
 import io.kodama.runtime.Backoff;
 import io.kodama.runtime.HostLookup;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import org.postgresql.ds.PGSimpleDataSource;
+import org.postgresql.util.PSQLState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,14 +30,19 @@ final class PatientConnector extends PGSimpleDataSource {
   @SuppressWarnings("serial") // nobody stores a connector
   private final ReachableHosts reachable = new ReachableHosts(new HostLookup());
 
+  private final String setting;
+  private final Duration statementTimeout;
+  private volatile boolean isPoolingChecked;
+
   /**
-   * @param sessionOptions settings of each session, as PostgreSQL's {@code options} has them
+   * @param setting the name of the setting that holds the URL, for error messages
    */
-  PatientConnector(DbConfig config, String sessionOptions) {
+  PatientConnector(DbConfig config, String setting) {
+    this.setting = setting;
+    this.statementTimeout = config.timeout();
     setURL(config.url());
     setUser(config.user());
     setPassword(config.password());
-    setOptions(sessionOptions);
     // The server gives up first.
     setSocketTimeout((int) (config.timeout().toSeconds() * 3 / 2));
     setConnectTimeout(5);
@@ -45,7 +52,39 @@ final class PatientConnector extends PGSimpleDataSource {
     setLogServerErrorDetail(false);
   }
 
+  /**
+   * Checks that each connection keeps its database session, unless a check has already passed.
+   *
+   * @throws ConfigException if a connection pooler shares sessions between clients
+   */
+  void requireSessionPooling() throws SQLException {
+    if (!isPoolingChecked) {
+      if (!SessionPooling.keepsSessions(this::open)) {
+        throw new ConfigException(setting + ": " + SessionPooling.REQUIRED, null);
+      }
+      isPoolingChecked = true;
+    }
+  }
+
+  /** Repeats that check before the next connection opens. */
+  void recheckPooling() {
+    isPoolingChecked = false;
+  }
+
   private Connection connect() throws SQLException {
+    requireSessionPooling();
+    Connection connection = open();
+    try {
+      SessionSettings.apply(connection, statementTimeout);
+      SessionPooling.mark(connection);
+      return connection;
+    } catch (SQLException | RuntimeException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  private Connection open() throws SQLException {
     return DriverManager.getConnection(reachable.in(getUrl()), getUser(), getPassword());
   }
 
@@ -57,6 +96,10 @@ final class PatientConnector extends PGSimpleDataSource {
     while (true) {
       try {
         return connect();
+      } catch (ConfigException e) {
+        // Not a brief outage, so the pool's slower retries are enough.
+        LOG.error("no connection to PostgreSQL: {}", e.getMessage());
+        throw new SQLException(e.getMessage(), PSQLState.CONNECTION_REJECTED.getState(), e);
       } catch (SQLException e) {
         if (!told) {
           LOG.warn("no connection to PostgreSQL, trying on: {}", e.getMessage());

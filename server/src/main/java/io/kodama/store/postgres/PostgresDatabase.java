@@ -2,6 +2,7 @@ package io.kodama.store.postgres;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.kodama.config.ConfigException;
 import io.kodama.config.DbConfig;
 import io.kodama.runtime.HostLookup;
 import io.kodama.store.RemoteMessageStore;
@@ -44,15 +45,12 @@ public final class PostgresDatabase implements AutoCloseable {
   private static final Set<String> RACING_KEYS =
       Set.of("messages_message_id_key", "messages_client_key", "push_devices_address");
 
-  /**
-   * A session that holds locks and does nothing, as of a paused process, is ended by the server.
-   */
-  private static final Duration IDLE_IN_TRANSACTION = Duration.ofSeconds(5);
-
   /** For another store, while a session holds locks here. */
-  static final Duration PATIENCE_IN_TRANSACTION = IDLE_IN_TRANSACTION.minusSeconds(1);
+  static final Duration PATIENCE_IN_TRANSACTION =
+      SessionSettings.IDLE_IN_TRANSACTION.minusSeconds(1);
 
   private final DbConfig config;
+  private final PatientConnector connector;
   private final HikariDataSource pool;
   private final ReadinessProbe probe;
   private volatile @Nullable Sweeper sweeper;
@@ -62,14 +60,15 @@ public final class PostgresDatabase implements AutoCloseable {
   /** Opens the pool; the database need not answer yet. */
   public PostgresDatabase(DbConfig config) {
     this.config = config;
-    pool = new HikariDataSource(connections(config, "kodama"));
+    connector = new PatientConnector(config, "db.url");
+    pool = new HikariDataSource(connections(config, connector, "kodama"));
     probe = new ReadinessProbe(this::answers);
   }
 
   /** A pool that is not opened yet. */
-  static HikariConfig connections(DbConfig config, String name) {
+  static HikariConfig connections(DbConfig config, PatientConnector connector, String name) {
     HikariConfig hikari = new HikariConfig();
-    hikari.setDataSource(new PatientConnector(config, sessionOptions(config)));
+    hikari.setDataSource(connector);
     hikari.setMaximumPoolSize(config.poolSize());
     hikari.setMinimumIdle(Math.min(2, config.poolSize()));
     hikari.setConnectionTimeout(config.timeout().toMillis());
@@ -82,6 +81,8 @@ public final class PostgresDatabase implements AutoCloseable {
   /**
    * Has a standby answer questions from now on, as far as it can. Nothing depends on it: what it
    * cannot answer, or not yet, the primary does.
+   *
+   * @throws ConfigException if the standby is behind a pooler that shares sessions
    */
   public void readFrom(DbConfig standbyConfig, Metrics metrics) {
     standby = new Standby(standbyConfig, this::written, metrics);
@@ -131,20 +132,12 @@ public final class PostgresDatabase implements AutoCloseable {
   }
 
   /**
-   * Our questions are many small ones for rows by their key, so an index is worth its while however
-   * small the table, and neither compiling a question nor planning it for each key ever is.
-   */
-  private static String sessionOptions(DbConfig config) {
-    return "-c statement_timeout=%d -c idle_in_transaction_session_timeout=%d -c synchronous_commit=on -c TimeZone=UTC -c random_page_cost=1.1 -c plan_cache_mode=force_generic_plan -c jit=off"
-        .formatted(config.timeout().toMillis(), IDLE_IN_TRANSACTION.toMillis());
-  }
-
-  /**
    * Brings the schema up to date; several servers may do so at once: one works, the others wait.
    * From then on, what nobody can reach any more is swept away in the background.
    *
    * @throws OutdatedSchemaException when it is not, and our user may not change it
    * @throws NewerSchemaException when a newer server has changed it in a way this one does not know
+   * @throws ConfigException if the database is behind a pooler that shares sessions
    */
   public void migrate() {
     migrate(schema -> {});
@@ -168,6 +161,7 @@ public final class PostgresDatabase implements AutoCloseable {
             .ignoreMigrationPatterns("*:future")
             .load();
     try {
+      connector.requireSessionPooling();
       refuseNewerSchema(flyway);
       if (flyway.info().pending().length > 0) {
         if (!mayChangeSchema()) {
@@ -179,7 +173,7 @@ public final class PostgresDatabase implements AutoCloseable {
         }
         flyway.migrate();
       }
-    } catch (FlywayException e) {
+    } catch (FlywayException | SQLException e) {
       throw new StoreUnavailableException(
           "the schema cannot be brought up to date: " + e.getMessage(), e);
     }
@@ -394,11 +388,21 @@ public final class PostgresDatabase implements AutoCloseable {
     };
   }
 
+  /** A pooler can change its mode while connections stay open. */
+  private boolean keepsItsSession(Connection connection) throws SQLException {
+    if (SessionPooling.hasOwnMark(connection)) {
+      return true;
+    }
+    LOG.error("db.url: {}", SessionPooling.REQUIRED);
+    connector.recheckPooling();
+    pool.getHikariPoolMXBean().softEvictConnections();
+    return false;
+  }
+
   private boolean answers() {
     try (Connection connection = pool.getConnection()) {
-      boolean valid = connection.isValid(2);
-      connection.rollback();
-      return valid;
+      connection.setAutoCommit(true);
+      return connection.isValid(2) && keepsItsSession(connection);
     } catch (SQLException e) {
       LOG.debug("the database does not answer: {}", e.getMessage());
       return false;

@@ -14,7 +14,8 @@ import org.postgresql.PGConnection;
  * <p>A sequence alone does not promise that. What it gave to a transaction that never committed, it
  * may give again when the database has crashed, or was brought back from a backup, and what that
  * transaction wrote to the other store would win over its successors. No session outlives a crash,
- * so each begins an epoch of its own, and commits it, before it writes.
+ * so each begins an epoch of its own, and commits it, before it writes. {@link SessionPooling}
+ * ensures that a connection is one session.
  */
 final class RemoteNumbers {
 

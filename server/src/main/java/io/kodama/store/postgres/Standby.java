@@ -48,7 +48,13 @@ final class Standby implements AutoCloseable {
   Standby(DbConfig config, LongSupplier written, Metrics metrics) {
     DbConfig impatient =
         new DbConfig(config.url(), config.user(), config.password(), config.poolSize(), PATIENCE);
-    HikariConfig connections = PostgresDatabase.connections(impatient, "kodama-standby");
+    PatientConnector connector = new PatientConnector(impatient, "db.read-url");
+    try {
+      connector.requireSessionPooling();
+    } catch (SQLException e) {
+      LOG.debug("the standby is unreachable; it is checked when it connects: {}", e.getMessage());
+    }
+    HikariConfig connections = PostgresDatabase.connections(impatient, connector, "kodama-standby");
     connections.setReadOnly(true);
     connections.setAutoCommit(true);
     this.pool = new HikariDataSource(connections);
