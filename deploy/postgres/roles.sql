@@ -1,6 +1,6 @@
 -- Two roles for a cluster's database, so that a server that is taken over can neither drop a table nor read a file:
 --
---   kodama_owner  owns the schema; `kodama migrate` uses it, and nobody else
+--   kodama_owner  owns the schema; only `kodama migrate` and `kodama move` use it
 --   kodama        the servers' own: rows, and nothing else
 --
 -- Run by psql 14 or newer as a superuser, or as a role that may make roles, in the database that Kodama shall have; the

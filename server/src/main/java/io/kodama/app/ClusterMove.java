@@ -6,6 +6,7 @@ import io.kodama.config.Config;
 import io.kodama.config.DbConfig;
 import io.kodama.runtime.StartFailure;
 import io.kodama.store.postgres.DatabaseMove;
+import io.kodama.store.postgres.OutdatedSchemaException;
 import io.kodama.telemetry.Metrics;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,8 +45,11 @@ public final class ClusterMove {
           "this takes a server by itself to a cluster: --to names a file with composition: cluster");
     }
     DbConfig target = to.db().orElseThrow();
-    try (Stores stores = Stores.open(target, Duration.ZERO, Stores.NO_IDS)) {
+    try (Stores stores = open(target)) {
       DatabaseMove move = new DatabaseMove(installation.stores().database(), stores.database());
+      if (!move.ownsTarget()) {
+        throw notOwner(target);
+      }
       if (!move.isWelcome()) {
         throw new StartFailure(
             "people have an account in the database of %s already, or write there since the last move: it is left as it is"
@@ -67,6 +71,20 @@ public final class ClusterMove {
           e);
     }
     copyKeys();
+  }
+
+  private static Stores open(DbConfig target) throws StartFailure {
+    try {
+      return Stores.open(target, Duration.ZERO, Stores.NO_IDS);
+    } catch (StartFailure e) {
+      throw e.getCause() instanceof OutdatedSchemaException ? notOwner(target) : e;
+    }
+  }
+
+  private static StartFailure notOwner(DbConfig target) {
+    return new StartFailure(
+        "nothing was copied: the database user %s does not own the cluster's schema. Run the command as the owner, for example with KODAMA_DB_USER=kodama_owner and KODAMA_DB_PASSWORD_FILE"
+            .formatted(target.user()));
   }
 
   private void moveFiles(Stores stores) throws StartFailure, IOException {

@@ -18,6 +18,7 @@ public final class DatabaseMove {
   private static final String ID = "installation.id";
   private static final Sql NEWEST = Sql.of("copy", "newest_message");
   private static final Sql HAS_PEOPLE = Sql.of("copy", "has_people");
+  private static final Sql OWNS_TABLES = Sql.of("copy", "owns_tables");
 
   private final PostgresDatabase from;
   private final PostgresDatabase to;
@@ -26,6 +27,11 @@ public final class DatabaseMove {
   public DatabaseMove(PostgresDatabase from, PostgresDatabase to) {
     this.from = from;
     this.to = to;
+  }
+
+  /** Returns whether the target's user owns all tables, which replacing their contents requires. */
+  public boolean ownsTarget() {
+    return ask(to, OWNS_TABLES, row -> row.getBoolean(1));
   }
 
   /** Whether the second is empty, or has nothing but what was brought from the first. */

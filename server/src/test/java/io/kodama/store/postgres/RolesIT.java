@@ -14,31 +14,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** The roles of {@code deploy/postgres/roles.sql}: the owner's schema, and servers that use it. */
 class RolesIT {
 
-  private static final Path ROLES = Path.of("..", "deploy", "postgres", "roles.sql");
-
   @Test
   void shouldLetServersChangeRowsAndNothingElse(@TempDir Path folder) throws Exception {
-    String secret = Files.writeString(folder.resolve("secret"), "sesame").toString();
+    Path secret = Files.writeString(folder.resolve("secret"), "sesame");
     try (PostgresServer postgres = PostgresServer.temporary(folder.resolve("postgres"))) {
       postgres.start();
-      ProcessBuilder psql =
-          new ProcessBuilder(
-              "psql",
-              "--no-psqlrc",
-              "--quiet",
-              "--host=127.0.0.1",
-              "--port=" + postgres.port(),
-              "--username=" + postgres.user(),
-              "--dbname=postgres",
-              "--set=owner=chat_owner",
-              "--set=servers=chat",
-              "--file=" + ROLES);
-      psql.environment().put("KODAMA_DB_OWNER_PASSWORD_FILE", secret);
-      psql.environment().put("KODAMA_DB_PASSWORD_FILE", secret);
-      assertThat(psql.inheritIO().start().waitFor()).isZero();
+      TestRoles.create(postgres, secret, secret);
 
-      try (PostgresDatabase owners = as("chat_owner", postgres);
-          PostgresDatabase servers = as("chat", postgres)) {
+      try (PostgresDatabase owners = as(TestRoles.OWNER, postgres);
+          PostgresDatabase servers = as(TestRoles.SERVERS, postgres)) {
         assertThatThrownBy(servers::migrate)
             .isInstanceOf(OutdatedSchemaException.class)
             .hasMessageContaining("run `kodama migrate`");
