@@ -5,6 +5,7 @@ import io.kodama.admission.redis.RedisRateLimiter;
 import io.kodama.balance.WorkerRoster;
 import io.kodama.balance.redis.RedisWorkerRoster;
 import io.kodama.config.Config;
+import io.kodama.config.ConfigException;
 import io.kodama.config.ServerRole;
 import io.kodama.delivery.Delivery;
 import io.kodama.delivery.DeliveryInbox;
@@ -72,7 +73,10 @@ final class ClusterComposition implements Ports {
     this.instance = InstanceName.of(config.serverName());
     redis =
         reach(
-            "Redis", config.redisUrl(), "redis.url", () -> RedisClients.connect(config.redisUrl()));
+            "Redis",
+            config.redisUrl(),
+            "redis.url",
+            () -> RedisClients.connect(config.redisUrl(), config.redisSentinel()));
     lifecycle.onStop("Redis", redis::close);
     readiness.add("redis", redis::isReady);
     ids = makesIds(config) ? leasedIds() : ClusterComposition::noIds;
@@ -105,7 +109,7 @@ final class ClusterComposition implements Ports {
       throws StartFailure {
     try {
       return connect.get();
-    } catch (UnusableBrokerException e) {
+    } catch (UnusableBrokerException | ConfigException e) {
       throw new StartFailure(String.valueOf(e.getMessage()), e);
     } catch (RuntimeException e) {
       throw StartFailure.unreachable(what, withoutPassword(where), setting, e);

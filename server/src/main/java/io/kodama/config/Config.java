@@ -21,6 +21,7 @@ import java.util.Set;
  * @param standby of the database, which answers questions as far as it can
  * @param cassandra empty where PostgreSQL keeps all messages
  * @param redisUrl empty in the embedded composition
+ * @param redisSentinel the password is empty if the Sentinels require none
  * @param rabbitUrls empty in the embedded composition
  * @param team what administrators cannot choose any more
  * @param providers where people can sign in besides here
@@ -42,6 +43,7 @@ public record Config(
     Optional<DbConfig> standby,
     Optional<CassandraConfig> cassandra,
     String redisUrl,
+    Credentials redisSentinel,
     List<String> rabbitUrls,
     IngestConfig ingest,
     WorkerConfig worker,
@@ -176,6 +178,9 @@ public record Config(
         readUrl.isEmpty() ? Optional.empty() : Optional.of(ServiceSettings.read(v, readUrl)),
         cassandra,
         redis.in(v.get(ServiceSettings.REDIS_URL)),
+        new Credentials(
+            v.get(ServiceSettings.REDIS_SENTINEL_USER),
+            v.get(ServiceSettings.REDIS_SENTINEL_PASSWORD)),
         v.get(ServiceSettings.RABBIT_URLS).stream().map(rabbit::in).toList(),
         IngestSettings.read(v),
         cassandra.filter(CassandraConfig::takesNew).isPresent() ? worker.forCassandra() : worker,

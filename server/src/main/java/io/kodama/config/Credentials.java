@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
  * Who signs in to a service, set apart from its address so that the address may be known to
  * everybody.
  */
-record Credentials(String user, String password) {
+public record Credentials(String user, String password) {
 
   /** A URL that names who signs in: as it is if it does already, or if there is no password. */
   String in(String url) {

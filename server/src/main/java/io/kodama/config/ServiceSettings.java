@@ -19,7 +19,7 @@ final class ServiceSettings {
           "db.url",
           "",
           matching("|jdbc:postgresql:.*", "jdbc:postgresql://host:port/database"),
-          "The cluster's PostgreSQL, 15 or newer. Embedded servers bring their own.");
+          "The cluster's PostgreSQL, 15 or newer. Embedded servers bring their own. A connection pooler such as PgBouncer must use session pooling.");
   static final Setting<String> DB_READ_URL =
       SECTION.add(
           "db.read-url",
@@ -50,7 +50,7 @@ final class ServiceSettings {
       SECTION.secret(
           "redis.url",
           "",
-          "The cluster's Redis, 7 or newer: redis://host:port, or redis-sentinel://host:port,host:port,…#name with its Sentinels. It holds nothing that cannot be rebuilt.");
+          "The cluster's Redis, 7 or newer: redis://host:port, or redis-sentinel://host:port,host:port,…#name with its Sentinels. It holds nothing that cannot be rebuilt. Redis Cluster (cluster mode) is not supported.");
   static final Setting<String> REDIS_USER =
       SECTION.add(
           "redis.user",
@@ -59,6 +59,17 @@ final class ServiceSettings {
           "Redis user, when there is a password and none in the URL.");
   static final Setting<String> REDIS_PASSWORD =
       SECTION.secret("redis.password", "", "Its password.");
+  static final Setting<String> REDIS_SENTINEL_USER =
+      SECTION.add(
+          "redis.sentinel-user",
+          "default",
+          text(),
+          "ACL user for the Sentinels, used with redis.sentinel-password. Keep the default for Sentinels with `requirepass`.");
+  static final Setting<String> REDIS_SENTINEL_PASSWORD =
+      SECTION.secret(
+          "redis.sentinel-password",
+          "",
+          "Password for the Sentinels, if they require one. redis.password applies only to the data nodes.");
   static final Setting<List<String>> RABBIT_URLS =
       SECTION.secret(
           "rabbit.urls",

@@ -1,5 +1,7 @@
 package io.kodama.redis;
 
+import io.kodama.config.ConfigException;
+import io.kodama.config.Credentials;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.ClientOptions.DisconnectedBehavior;
 import io.lettuce.core.RedisClient;
@@ -80,7 +82,8 @@ public final class RedisClients implements AutoCloseable {
     this.resources = resources;
     this.client = client;
     this.sockets = sockets;
-    this.connection = patiently(() -> client.connect(CODEC));
+    this.connection = patiently(() -> firstConnection(client, sockets.replaceable));
+    RedisChecks.rejectClusterMode(connection);
     this.timer =
         new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("kodama-redis-timer").factory());
@@ -89,18 +92,44 @@ public final class RedisClients implements AutoCloseable {
     every(Duration.ofMillis(PULSE_MILLIS), this::pulse);
   }
 
+  private static StatefulRedisConnection<String, byte[]> firstConnection(
+      RedisClient client, boolean hasSentinels) {
+    if (hasSentinels) {
+      // Separately, because the data nodes reject credentials with the same errors.
+      try {
+        client.connectSentinel().close();
+      } catch (RedisException e) {
+        RedisChecks.rejectSentinelCredentials(e);
+        throw e;
+      }
+    }
+    return client.connect(CODEC);
+  }
+
+  /** Connects to a Redis without Sentinels, or through Sentinels that require no password. */
+  public static RedisClients connect(String url) {
+    return connect(url, new Credentials("", ""));
+  }
+
   /**
    * Connects, and waits up to half a minute for a Redis that is still starting.
    *
    * @param url {@code redis://[:password@]host:port}, or {@code
    *     redis-sentinel://[:password@]host:port,host:port,…#name} with the Sentinels and what they
    *     call the Redis
+   * @param sentinels credentials for the Sentinels; those in the URL apply only to the data nodes
    * @throws RedisException when there is none by then
+   * @throws ConfigException if Redis is in cluster mode, or the Sentinels reject the credentials
    */
-  public static RedisClients connect(String url) {
+  public static RedisClients connect(String url, Credentials sentinels) {
     RedisURI uri = RedisURI.create(url);
     uri.setTimeout(COMMAND_TIMEOUT);
-    uri.getSentinels().forEach(sentinel -> sentinel.setTimeout(COMMAND_TIMEOUT));
+    for (RedisURI sentinel : uri.getSentinels()) {
+      sentinel.setTimeout(COMMAND_TIMEOUT);
+      if (!sentinels.password().isEmpty()) {
+        sentinel.setAuthentication(sentinels.user(), sentinels.password().toCharArray());
+      }
+    }
     Sockets sockets = new Sockets(!uri.getSentinels().isEmpty());
     ClientResources resources =
         ClientResources.builder()

@@ -40,6 +40,11 @@ public final class RedisGroup implements AutoCloseable {
         List.of(Programs.freePort(), Programs.freePort(), Programs.freePort()));
   }
 
+  /** Makes the Sentinels require a password. Call it before they start. */
+  public void requireSentinelPassword(String password) {
+    sentinels.forEach(sentinel -> sentinel.requirePassword(password));
+  }
+
   /** Members first, then Sentinels. */
   List<Part> parts() {
     List<Part> parts = new ArrayList<>(members);

@@ -21,6 +21,7 @@ public final class RedisServer extends Part {
 
   private final int port;
   private final @Nullable RedisGroup group;
+  private String settings = "";
 
   public RedisServer(String name, Path folder, int port) {
     this(name, folder, port, null);
@@ -42,6 +43,11 @@ public final class RedisServer extends Part {
     return port;
   }
 
+  /** Sets additional lines of {@code redis.conf} for its next start. */
+  public void configure(String lines) {
+    settings = lines + "\n";
+  }
+
   /** As the user who may do everything. */
   public String uri() {
     return "redis://admin:%s@127.0.0.1:%d".formatted(PASSWORD, port);
@@ -50,6 +56,7 @@ public final class RedisServer extends Part {
   @Override
   List<String> command() throws IOException {
     Path configuration = Programs.resource("redis/redis.conf", folder());
+    Files.writeString(configuration, settings, StandardOpenOption.APPEND);
     if (group != null) {
       // Sentinels write there whom it follows.
       Files.writeString(configuration, group.replication(this), StandardOpenOption.APPEND);
@@ -88,7 +95,7 @@ public final class RedisServer extends Part {
   }
 
   /** What it answers to somebody who may do everything, up to so many characters. */
-  String ask(String command, int atMost) {
+  public String ask(String command, int atMost) {
     String signIn = "AUTH admin " + PASSWORD + "\r\n";
     String welcome = "+OK\r\n";
     byte[] request = (signIn + command + "\r\n").getBytes(StandardCharsets.US_ASCII);

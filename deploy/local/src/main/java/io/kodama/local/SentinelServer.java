@@ -19,6 +19,7 @@ public final class SentinelServer extends Part {
 
   private final int port;
   private final RedisGroup group;
+  private String password = "";
 
   SentinelServer(String name, Path folder, int port, RedisGroup group) {
     super(name, "sentinel", folder);
@@ -28,6 +29,21 @@ public final class SentinelServer extends Part {
 
   public int port() {
     return port;
+  }
+
+  /**
+   * From its next start, requires the password for the default user and for the ACL user {@code
+   * kodama}, who may only look up the master.
+   */
+  void requirePassword(String password) {
+    this.password = password;
+  }
+
+  private String authentication() {
+    return password.isEmpty()
+        ? ""
+        : "requirepass %s%nuser kodama on >%s +sentinel|get-master-addr-by-name%n"
+            .formatted(password, password);
   }
 
   @Override
@@ -45,7 +61,8 @@ public final class SentinelServer extends Part {
         sentinel down-after-milliseconds kodama 3000
         sentinel failover-timeout kodama 10000
         """
-            .formatted(port, folder(), group.inUse().port(), RedisServer.PASSWORD));
+                .formatted(port, folder(), group.inUse().port(), RedisServer.PASSWORD)
+            + authentication());
     return List.of(
         Programs.find("redis-server", "/usr/bin").toString(),
         configuration.toString(),
@@ -77,7 +94,11 @@ public final class SentinelServer extends Part {
   }
 
   private String ask(String command, int atMost) {
+    String signIn = password.isEmpty() ? "" : "AUTH " + password + "\r\n";
+    String welcome = password.isEmpty() ? "" : "+OK\r\n";
     // It closes the connection after QUIT, which ends an answer of unknown length.
-    return exchange(port, (command + "\r\nQUIT\r\n").getBytes(StandardCharsets.US_ASCII), atMost);
+    byte[] request = (signIn + command + "\r\nQUIT\r\n").getBytes(StandardCharsets.US_ASCII);
+    String answer = exchange(port, request, welcome.length() + atMost);
+    return answer.startsWith(welcome) ? answer.substring(welcome.length()) : answer;
   }
 }
