@@ -144,8 +144,13 @@ final class FileVaults {
 
   static StartFailure refused(S3Config settings, RefusedException e) {
     return new StartFailure(
-        "the store of files refuses the bucket %s (%s); see files.s3.access-key, files.s3.secret-key and files.s3.region"
-            .formatted(settings.bucket(), StartFailure.root(e)),
+        "the store of files refuses the bucket %s (%s); see %s and files.s3.region"
+            .formatted(
+                settings.bucket(),
+                StartFailure.root(e),
+                settings.credentials() == S3Config.CredentialSource.KEYS
+                    ? "files.s3.access-key, files.s3.secret-key"
+                    : "the IAM role's policy"),
         e);
   }
 }

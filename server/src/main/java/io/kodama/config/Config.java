@@ -100,8 +100,16 @@ public record Config(
   }
 
   private static void requireKeys(List<String> problems, String key, S3Config store) {
-    if (store.accessKey().isEmpty() || store.secretKey().isEmpty()) {
-      problems.add(key + ": needs files.s3.access-key and files.s3.secret-key too");
+    if (store.credentials() != S3Config.CredentialSource.KEYS) {
+      if (!(store.accessKey() + store.secretKey() + store.sessionToken()).isEmpty()) {
+        problems.add(
+            "%s: files.s3.credentials is %s, which uses no keys; remove files.s3.access-key, files.s3.secret-key and files.s3.session-token"
+                .formatted(key, store.credentials().settingValue()));
+      }
+    } else if (store.accessKey().isEmpty() || store.secretKey().isEmpty()) {
+      problems.add(
+          key
+              + ": needs files.s3.access-key and files.s3.secret-key too, or an IAM role in files.s3.credentials");
     }
   }
 

@@ -8,10 +8,12 @@ import static io.kodama.config.ValueType.oneOf;
 import static io.kodama.config.ValueType.path;
 
 import io.kodama.config.S3Config.Checksums;
+import io.kodama.config.S3Config.CredentialSource;
 import io.kodama.config.S3Config.Place;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 
 /** A store for files elsewhere than in a folder. */
@@ -48,11 +50,28 @@ final class FileSettings {
           "",
           PREFIX_NAME,
           "Stands before the names of all files, for a bucket that others use too.");
+  static final Setting<CredentialSource> CREDENTIALS =
+      SECTION.add(
+          "files.s3.credentials",
+          "keys",
+          new ValueType<>(
+              "keys, web-identity, container or instance-profile",
+              text ->
+                  CredentialSource.valueOf(
+                      text.strip().toUpperCase(Locale.ROOT).replace('-', '_'))),
+          "Source of the credentials for files and backups: the configured keys, or an IAM role"
+              + " through web-identity (IRSA), container (EKS Pod Identity, ECS) or instance-profile"
+              + " (EC2). Only the selected source is used.");
   static final Setting<String> ACCESS_KEY =
       SECTION.secret(
           "files.s3.access-key", "", "The name of the key that requests are signed with.");
   static final Setting<String> SECRET_KEY =
       SECTION.secret("files.s3.secret-key", "", "The key itself.");
+  static final Setting<String> SESSION_TOKEN =
+      SECTION.secret(
+          "files.s3.session-token",
+          "",
+          "Session token of temporary keys. It is read at startup and not renewed.");
   static final Setting<Boolean> PATH_STYLE =
       SECTION.add(
           "files.s3.path-style",
@@ -112,8 +131,10 @@ final class FileSettings {
         v.get(REGION),
         bucket,
         prefix,
+        v.get(CREDENTIALS),
         v.get(ACCESS_KEY),
         v.get(SECRET_KEY),
+        v.get(SESSION_TOKEN),
         v.get(PATH_STYLE),
         v.get(CHECKSUMS),
         v.get(TIMEOUT),

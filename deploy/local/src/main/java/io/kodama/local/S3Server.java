@@ -22,6 +22,7 @@ public final class S3Server extends Part {
   private static final String LIBRARIES = "s3proxy";
 
   private final int port;
+  private String more = "";
 
   public S3Server(String name, Path folder, int port) {
     super(name, "s3", folder);
@@ -47,6 +48,11 @@ public final class S3Server extends Part {
     return port;
   }
 
+  /** Sets additional S3Proxy properties for its next start. */
+  public void configure(String properties) {
+    more = properties;
+  }
+
   /** What a server has to be told to use it, as variables. */
   public Map<String, String> settings() {
     return Map.of(
@@ -70,7 +76,8 @@ public final class S3Server extends Part {
         jclouds.provider=filesystem-nio2
         jclouds.filesystem.basedir=%s
         """
-            .formatted(port, ACCESS_KEY, SECRET_KEY, data));
+                .formatted(port, ACCESS_KEY, SECRET_KEY, data)
+            + more);
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xmx128m",

@@ -3,11 +3,9 @@ package io.kodama.files.s3;
 import io.kodama.config.S3Config;
 import io.kodama.config.S3Config.Checksums;
 import java.util.function.Supplier;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
@@ -23,12 +21,13 @@ final class Clients {
 
   private Clients() {}
 
-  static S3Client client(S3Config config) {
+  /** The client closes the credentials when it is closed. */
+  static S3Client client(S3Config config, S3Credentials credentials) {
     boolean isChecked = config.checksums() == Checksums.ON;
     S3ClientBuilder builder =
         S3Client.builder()
             .region(Region.of(config.region()))
-            .credentialsProvider(credentials(config))
+            .credentialsProvider(credentials)
             .forcePathStyle(config.pathStyle())
             .requestChecksumCalculation(
                 isChecked
@@ -36,13 +35,8 @@ final class Clients {
                     : RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
             .serviceConfiguration(service(isChecked))
-            .overrideConfiguration(
-                limits ->
-                    limits.defaultProfileFileSupplier(NO_PROFILES).apiCallTimeout(config.timeout()))
-            .httpClientBuilder(
-                UrlConnectionHttpClient.builder()
-                    .connectionTimeout(config.timeout())
-                    .socketTimeout(config.timeout()));
+            .overrideConfiguration(limits(config))
+            .httpClientBuilder(http(config));
     config.endpoint().ifPresent(builder::endpointOverride);
     return builder.build();
   }
@@ -56,8 +50,16 @@ final class Clients {
         .build();
   }
 
-  static AwsCredentialsProvider credentials(S3Config config) {
-    return StaticCredentialsProvider.create(
-        AwsBasicCredentials.create(config.accessKey(), config.secretKey()));
+  static ClientOverrideConfiguration limits(S3Config config) {
+    return ClientOverrideConfiguration.builder()
+        .defaultProfileFileSupplier(NO_PROFILES)
+        .apiCallTimeout(config.timeout())
+        .build();
+  }
+
+  static UrlConnectionHttpClient.Builder http(S3Config config) {
+    return UrlConnectionHttpClient.builder()
+        .connectionTimeout(config.timeout())
+        .socketTimeout(config.timeout());
   }
 }

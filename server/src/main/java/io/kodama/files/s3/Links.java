@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import java.util.Optional;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.auth.aws.signer.AwsV4FamilyHttpSigner;
@@ -28,11 +28,12 @@ import software.amazon.awssdk.services.s3.S3Utilities;
 final class Links {
 
   private static final Duration GOOD = Duration.ofHours(2);
+  private static final Duration MINIMUM_LIFETIME = Duration.ofHours(1);
   private static final String CACHING = "private, max-age=86400, immutable";
 
   private final AwsV4HttpSigner signer = AwsV4HttpSigner.create();
   private final S3Utilities addresses;
-  private final AwsCredentialsIdentity identity;
+  private final S3Credentials credentials;
   private final String bucket;
   private final String region;
   private final InstantSource clock;
@@ -40,11 +41,11 @@ final class Links {
   /**
    * @param endpoint where browsers reach the store
    */
-  Links(S3Config config, URI endpoint, InstantSource clock) {
+  Links(S3Config config, S3Credentials credentials, URI endpoint, InstantSource clock) {
     this.bucket = config.bucket();
     this.region = config.region();
     this.clock = clock;
-    this.identity = AwsBasicCredentials.create(config.accessKey(), config.secretKey());
+    this.credentials = credentials;
     this.addresses =
         S3Utilities.builder()
             .region(Region.of(region))
@@ -57,7 +58,15 @@ final class Links {
             .build();
   }
 
-  URI sign(String key, String contentType, String disposition) {
+  /** Empty if the credentials expire within an hour, because a link expires with them. */
+  Optional<URI> sign(String key, String contentType, String disposition) {
+    return credentials
+        .validUntil(clock.instant().plus(MINIMUM_LIFETIME))
+        .map(identity -> sign(identity, key, contentType, disposition));
+  }
+
+  private URI sign(
+      AwsCredentialsIdentity identity, String key, String contentType, String disposition) {
     Instant hour = clock.instant().truncatedTo(ChronoUnit.HOURS);
     SdkHttpRequest request =
         SdkHttpRequest.builder()

@@ -18,7 +18,7 @@ public final class S3Folder implements AutoCloseable {
 
   public S3Folder(S3Config config, Metrics metrics) {
     this.config = config;
-    this.client = Clients.client(config);
+    this.client = Clients.client(config, new S3Credentials(config));
     this.calls = new Calls(metrics);
   }
 

@@ -40,10 +40,12 @@ public final class S3Vault implements FileVault, AutoCloseable {
   public S3Vault(S3Config config, Metrics metrics, InstantSource clock) throws IOException {
     this.config = config;
     this.drafts = new Drafts(config.drafts(), new SyncTurns());
-    this.client = Clients.client(config);
+    S3Credentials credentials = new S3Credentials(config);
+    this.client = Clients.client(config, credentials);
     this.calls = new Calls(metrics);
     this.upload = new Upload(client, calls, config.bucket(), config.timeout());
-    this.links = config.publicEndpoint().map(endpoint -> new Links(config, endpoint, clock));
+    this.links =
+        config.publicEndpoint().map(endpoint -> new Links(config, credentials, endpoint, clock));
   }
 
   /**
@@ -165,7 +167,7 @@ public final class S3Vault implements FileVault, AutoCloseable {
 
     @Override
     public Optional<URI> link(String contentType, String disposition) {
-      return links.map(some -> some.sign(key, contentType, disposition));
+      return links.flatMap(some -> some.sign(key, contentType, disposition));
     }
   }
 }
