@@ -8,7 +8,8 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# A secret that exists, with the keys db-password, redis-password, rabbitmq-password and keys.json.
+# A secret that exists, with the keys db-password, redis-password, rabbitmq-password and keys.json. Add
+# redis-sentinel-password if the Sentinels require a password.
 secret: kodama
 
 # Before servers of a new version come, a job brings the schema up to date as the role that owns it, so that servers need no
@@ -43,16 +44,27 @@ settings:
 # Where the files lie that people send: in a store that speaks S3, or in a folder. Without either nobody can send files; with both,
 # new ones go to the store, and `kodama files move` brings the others there.
 files:
-  # Its settings are those of files.s3 in docs/configuration.md; `secret` has the keys s3-access-key and s3-secret-key too.
+  # Its settings are those of files.s3 in docs/configuration.md.
   s3:
     bucket: ""
     # https://host; without one, Amazon's.
     endpoint: ""
     region: us-east-1
+    # keys: s3-access-key, s3-secret-key and optionally s3-session-token in `secret`. For an IAM role: web-identity (IRSA),
+    # container (EKS Pod Identity) or instance-profile; see serviceAccount.
+    credentials: keys
     # How much may be on its way there at the same time, on the disk of each API pod.
     drafts: 10Gi
   # A PersistentVolumeClaim that all API pods may write to (ReadWriteMany).
   claim: ""
+
+# The service account of the API pods, the only ones that use S3.
+serviceAccount:
+  create: false
+  # The account to create (default: RELEASE-api), or an existing one.
+  name: ""
+  # For IRSA: {eks.amazonaws.com/role-arn: "arn:aws:iam::123456789012:role/kodama"}
+  annotations: {}
 
 # How people reach it. Either by the Gateway API, at gateways that stand already, which also hold the certificate …
 httpRoute:
@@ -134,9 +146,9 @@ networkPolicy:
   from:
     - {kubernetes.io/metadata.name: ingress-nginx}
     - {kubernetes.io/metadata.name: monitoring}
-  # PostgreSQL, Redis, its Sentinels, RabbitMQ with and without TLS, and a collector of traces. The ports of services.cassandra
-  # are added, and API pods also reach files.s3.endpoint.
-  servicePorts: [5432, 6379, 26379, 5671, 5672, 4318]
+  # PostgreSQL, PgBouncer, Redis, its Sentinels, RabbitMQ with and without TLS, and a collector of traces. The ports of
+  # services.cassandra are added, and API pods also reach files.s3.endpoint.
+  servicePorts: [5432, 6432, 6379, 26379, 5671, 5672, 4318]
 
 # For the Prometheus operator.
 serviceMonitor:

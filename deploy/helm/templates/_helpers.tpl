@@ -14,6 +14,12 @@ app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- end }}
 
+{{/* The service account of the API pods; empty for the namespace's default. */}}
+{{- define "kodama.serviceAccount" -}}
+{{- $account := .Values.serviceAccount | default dict }}
+{{- $account.name | default ($account.create | default false | ternary (printf "%s-api" (include "kodama.name" .)) "") }}
+{{- end }}
+
 {{- define "kodama.image" -}}
 {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
 {{- end }}
@@ -50,6 +56,8 @@ seccompProfile: {type: RuntimeDefault}
   valueFrom: {secretKeyRef: {name: {{ .Values.secret }}, key: db-password}}
 - name: KODAMA_REDIS_PASSWORD
   valueFrom: {secretKeyRef: {name: {{ .Values.secret }}, key: redis-password, optional: true}}
+- name: KODAMA_REDIS_SENTINEL_PASSWORD
+  valueFrom: {secretKeyRef: {name: {{ .Values.secret }}, key: redis-sentinel-password, optional: true}}
 - name: KODAMA_RABBIT_PASSWORD
   valueFrom: {secretKeyRef: {name: {{ .Values.secret }}, key: rabbitmq-password, optional: true}}
 {{ include "kodama.places" . }}
@@ -153,6 +161,9 @@ spec:
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
+      {{- with eq .role "api" | ternary (include "kodama.serviceAccount" .context) "" }}
+      serviceAccountName: {{ . }}
+      {{- end }}
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: {{ .grace }}
       securityContext: {{- include "kodama.podSecurity" . | nindent 8 }}
@@ -197,10 +208,16 @@ spec:
             - {name: KODAMA_FILES_S3_ENDPOINT, value: {{ $store.endpoint | quote }}}
             - {name: KODAMA_FILES_S3_REGION, value: {{ $store.region | quote }}}
             - {name: KODAMA_FILES_S3_DRAFTS, value: /drafts}
+            {{- if eq ($store.credentials | default "keys") "keys" }}
             - name: KODAMA_FILES_S3_ACCESS_KEY
               valueFrom: {secretKeyRef: {name: {{ .context.Values.secret }}, key: s3-access-key}}
             - name: KODAMA_FILES_S3_SECRET_KEY
               valueFrom: {secretKeyRef: {name: {{ .context.Values.secret }}, key: s3-secret-key}}
+            - name: KODAMA_FILES_S3_SESSION_TOKEN
+              valueFrom: {secretKeyRef: {name: {{ .context.Values.secret }}, key: s3-session-token, optional: true}}
+            {{- else }}
+            - {name: KODAMA_FILES_S3_CREDENTIALS, value: {{ $store.credentials | quote }}}
+            {{- end }}
             {{- end }}
             {{- with .environment }}
             {{- toYaml . | nindent 12 }}

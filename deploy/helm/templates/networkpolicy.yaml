@@ -50,6 +50,19 @@ spec:
   policyTypes: [Egress]
   egress:
     - ports: [{port: {{ $port }}, protocol: TCP}]
+    {{- $credentials := .credentials | default "keys" }}
+    {{- if eq $credentials "web-identity" }}
+    # AWS STS
+    - ports: [{port: 443, protocol: TCP}]
+    {{- else if eq $credentials "container" }}
+    # The EKS Pod Identity agent
+    - ports: [{port: 80, protocol: TCP}]
+      to: [{ipBlock: {cidr: 169.254.170.23/32}}, {ipBlock: {cidr: "fd00:ec2::23/128"}}]
+    {{- else if eq $credentials "instance-profile" }}
+    # The EC2 instance metadata service
+    - ports: [{port: 80, protocol: TCP}]
+      to: [{ipBlock: {cidr: 169.254.169.254/32}}]
+    {{- end }}
 {{- end }}
 {{- end }}
 ---

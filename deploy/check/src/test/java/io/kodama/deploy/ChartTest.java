@@ -30,6 +30,8 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * What Helm makes of the chart is what Kubernetes accepts. KEDA's and the Prometheus operator's own
@@ -155,6 +157,58 @@ class ChartTest {
                     .contains("key=cassandra-password"));
     assertThat(objects.toString())
         .contains("{port=9142, protocol=TCP}, {port=9042, protocol=TCP}]");
+  }
+
+  @Test
+  void shouldGiveEveryServerTheSentinelPassword() {
+    assertThat(render(LEAST, Map.of("services.redis", "rediss-sentinel://sentinel:26379#kodama")))
+        .filteredOn(object -> "Deployment".equals(object.get("kind")))
+        .hasSize(4)
+        .allSatisfy(
+            server ->
+                assertThat(server.toString())
+                    .contains("KODAMA_REDIS_SENTINEL_PASSWORD")
+                    .contains("key=redis-sentinel-password, optional=true"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"web-identity, port=443", "container, 170.23/32", "instance-profile, 169.254/32"})
+  void shouldGiveApiPodsAnIamRoleInsteadOfKeys(String source, String egress) {
+    Map<String, Object> role =
+        Map.of(
+            "files.s3.credentials",
+            source,
+            "serviceAccount.create",
+            true,
+            "serviceAccount.annotations.role",
+            "chat");
+    List<Map<String, Object>> objects = render(LEAST, STORE, role);
+
+    assertThat(objects).allSatisfy(ChartTest::isAccepted);
+    assertThat(names(objects, "ServiceAccount")).containsExactly("kodama-api");
+    assertThat(in(only(objects, "ServiceAccount"), "metadata", "annotations", "role"))
+        .isEqualTo("chat");
+    assertThat(objects.toString())
+        .containsOnlyOnce("serviceAccountName=kodama-api")
+        .containsOnlyOnce("{name=KODAMA_FILES_S3_CREDENTIALS, value=" + source + "}")
+        .doesNotContain("s3-access-key");
+    assertThat(objects)
+        .filteredOn(object -> "kodama-files".equals(in(object, "metadata", "name")))
+        .singleElement()
+        .asString()
+        .contains(egress);
+  }
+
+  @Test
+  void shouldUseKeysAndNoServiceAccountByDefault() {
+    assertThat(render(LEAST, STORE).toString())
+        .contains("key=s3-access-key")
+        .doesNotContain("serviceAccountName", "kind=ServiceAccount", "ipBlock");
+    assertThat(render(LEAST, Map.of("serviceAccount.name", "own")).toString())
+        .containsOnlyOnce("serviceAccountName=own")
+        .doesNotContain("kind=ServiceAccount");
+    assertThatThrownBy(() -> render(LEAST, Map.of("serviceAccount.annotations.role", "chat")))
+        .hasMessageContaining("serviceAccount.create");
   }
 
   @Test
