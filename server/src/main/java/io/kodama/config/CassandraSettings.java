@@ -49,8 +49,8 @@ final class CassandraSettings {
           "cassandra.tls",
           "false",
           flag(),
-          "Whether connections are encrypted. Each node's certificate has to name the address by which"
-              + " it is reached.");
+          "Whether connections are encrypted. Each node's certificate must contain its name from"
+              + " cassandra.nodes or, for a node known by IP address, that address or its reverse DNS name.");
   static final Setting<String> TLS_AUTHORITY =
       SECTION.add(
           CassandraConfig.AUTHORITY,

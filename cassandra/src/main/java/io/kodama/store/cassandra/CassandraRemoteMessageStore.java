@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.summingInt;
 import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toMap;
 
-import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import io.kodama.message.Message;
@@ -46,16 +45,16 @@ final class CassandraRemoteMessageStore implements RemoteMessageService.Reached 
 
   private static final int SIZE_WITHOUT_TEXT = 250;
 
-  private final CqlSession session;
+  private final Sessions sessions;
   private final Requests requests;
-  private final Statements statements;
-  private final Pulse pulse;
 
-  CassandraRemoteMessageStore(CqlSession session, Cql cql, Duration timeout) {
-    this.session = session;
-    requests = new Requests(session, timeout);
-    statements = new Statements(session, cql);
-    pulse = new Pulse(session, statements.answers());
+  CassandraRemoteMessageStore(Sessions sessions, Duration timeout) {
+    this.sessions = sessions;
+    requests = new Requests(sessions::session, timeout);
+  }
+
+  private Statements statements() {
+    return sessions.statements();
   }
 
   @Override
@@ -72,11 +71,11 @@ final class CassandraRemoteMessageStore implements RemoteMessageService.Reached 
       String details = Details.write(message, reactions.getOrDefault(place, List.of()));
       writes.add(
           isLittle ? room : Part.of(place),
-          statements.putMessage(number, message, details),
+          statements().putMessage(number, message, details),
           message.content().length() + details.length());
-      writes.add(isLittle ? room : Span.of(place), statements.putClientId(number, message), 0);
+      writes.add(isLittle ? room : Span.of(place), statements().putClientId(number, message), 0);
       if (message.revision().rev() > 0) {
-        writes.add(Revs.of(message), statements.putChange(number, message), 0);
+        writes.add(Revs.of(message), statements().putChange(number, message), 0);
       }
     }
     requests.all(writes.statements());
@@ -94,7 +93,7 @@ final class CassandraRemoteMessageStore implements RemoteMessageService.Reached 
         ? List.of()
         : messages(
             LongStream.rangeClosed(Partitions.partOf(fromSeq), Partitions.partOf(toSeq))
-                .mapToObj(part -> statements.run(new Part(room, part), fromSeq, toSeq))
+                .mapToObj(part -> statements().run(new Part(room, part), fromSeq, toSeq))
                 .toList());
   }
 
@@ -124,8 +123,8 @@ final class CassandraRemoteMessageStore implements RemoteMessageService.Reached 
     long first = Collections.min(seqs);
     long last = Collections.max(seqs);
     return seqs.size() > 1 && last - first + 1 == seqs.size()
-        ? List.of(statements.run(part, first, last))
-        : pieces(seqs).map(piece -> statements.at(part, piece)).toList();
+        ? List.of(statements().run(part, first, last))
+        : pieces(seqs).map(piece -> statements().at(part, piece)).toList();
   }
 
   @Override
@@ -133,7 +132,7 @@ final class CassandraRemoteMessageStore implements RemoteMessageService.Reached 
     return requests
         .all(
             Revs.between(room, afterRev, toRev)
-                .map(revs -> statements.changes(revs, afterRev, toRev))
+                .map(revs -> statements().changes(revs, afterRev, toRev))
                 .toList())
         .stream()
         .map(row -> new Changed(row.getLong("rev"), row.getLong("seq")))
@@ -162,7 +161,7 @@ final class CassandraRemoteMessageStore implements RemoteMessageService.Reached 
   private List<Statement<?>> whereabouts(RoomId room, List<Long> ids, long end) {
     return Partitions.spansUpTo(end)
         .mapToObj(span -> new Span(room, span))
-        .flatMap(span -> pieces(ids).map(piece -> statements.find(span, piece)))
+        .flatMap(span -> pieces(ids).map(piece -> statements().find(span, piece)))
         .collect(toList());
   }
 
@@ -171,7 +170,7 @@ final class CassandraRemoteMessageStore implements RemoteMessageService.Reached 
     Batches<Part> writes = new Batches<>();
     places.stream()
         .distinct()
-        .forEach(place -> writes.add(Part.of(place), statements.erase(number, place), 0));
+        .forEach(place -> writes.add(Part.of(place), statements().erase(number, place), 0));
     requests.all(writes.statements());
   }
 
@@ -179,11 +178,11 @@ final class CassandraRemoteMessageStore implements RemoteMessageService.Reached 
   public void forget(long number, RoomId room, RoomHead end) {
     List<Statement<?>> deletions = new ArrayList<>();
     Partitions.partsEverWritten(end.seq())
-        .forEach(part -> deletions.add(statements.forget(number, new Part(room, part))));
+        .forEach(part -> deletions.add(statements().forget(number, new Part(room, part))));
     Partitions.spansEverWritten(end.seq())
-        .forEach(span -> deletions.add(statements.forget(number, new Span(room, span))));
+        .forEach(span -> deletions.add(statements().forget(number, new Span(room, span))));
     Revs.between(room, 0, end.rev())
-        .forEach(revs -> deletions.add(statements.forget(number, revs)));
+        .forEach(revs -> deletions.add(statements().forget(number, revs)));
     requests.all(deletions);
   }
 
@@ -201,12 +200,11 @@ final class CassandraRemoteMessageStore implements RemoteMessageService.Reached 
 
   @Override
   public boolean isReady() {
-    return pulse.beats();
+    return sessions.isReady();
   }
 
   @Override
   public void close() {
-    pulse.close();
-    session.close();
+    sessions.close();
   }
 }

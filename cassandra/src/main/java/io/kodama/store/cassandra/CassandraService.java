@@ -9,6 +9,7 @@ import com.datastax.oss.driver.api.core.ssl.SslEngineFactory;
 import io.kodama.config.CassandraConfig;
 import io.kodama.store.RemoteMessageService;
 import io.kodama.store.StoreUnavailableException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,16 @@ public final class CassandraService implements RemoteMessageService {
 
   private static final int ROWS_IN_PAGE = 1_000;
 
+  private final ContactPoints.Resolver resolver;
+
+  public CassandraService() {
+    this(InetAddress::getAllByName);
+  }
+
+  CassandraService(ContactPoints.Resolver resolver) {
+    this.resolver = resolver;
+  }
+
   @Override
   public Reached reach(CassandraConfig config) {
     Optional<SslEngineFactory> tls = Tls.of(config);
@@ -35,7 +46,8 @@ public final class CassandraService implements RemoteMessageService {
       session = open(config, tls);
       Cql cql = new Cql(config.keyspace());
       Schema.make(session, cql, config);
-      return new CassandraRemoteMessageStore(session, cql, config.timeout());
+      return new CassandraRemoteMessageStore(
+          new Sessions(session, () -> open(config, tls), cql), config.timeout());
     } catch (RuntimeException e) {
       if (session != null) {
         session.close();
@@ -44,10 +56,13 @@ public final class CassandraService implements RemoteMessageService {
     }
   }
 
-  private static CqlSession open(CassandraConfig config, Optional<SslEngineFactory> tls) {
+  private CqlSession open(CassandraConfig config, Optional<SslEngineFactory> tls) {
     ClassLoader loader = CassandraService.class.getClassLoader();
     CqlSessionBuilder builder =
-        CqlSession.builder().withClassLoader(loader).withConfigLoader(options(config, loader));
+        CqlSession.builder()
+            .addContactPoints(ContactPoints.resolve(config.nodes(), resolver))
+            .withClassLoader(loader)
+            .withConfigLoader(options(config, loader));
     if (!config.password().isEmpty()) {
       builder.withAuthCredentials(config.user(), config.password());
     }
@@ -58,7 +73,6 @@ public final class CassandraService implements RemoteMessageService {
   private static DriverConfigLoader options(CassandraConfig config, ClassLoader loader) {
     ProgrammaticDriverConfigLoaderBuilder options =
         DriverConfigLoader.programmaticBuilder(loader)
-            .withStringList(DefaultDriverOption.CONTACT_POINTS, config.nodes())
             .withString(DefaultDriverOption.REQUEST_CONSISTENCY, "LOCAL_QUORUM")
             .withBoolean(DefaultDriverOption.REQUEST_DEFAULT_IDEMPOTENCE, true)
             .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, ATTEMPT)

@@ -1,9 +1,9 @@
 package io.kodama.store.cassandra;
 
-import com.datastax.oss.driver.api.core.CqlSession;
-import com.datastax.oss.driver.api.core.cql.Statement;
 import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /**
  * Asks every second, on a virtual thread of its own, whether enough nodes answer; readers never
@@ -20,14 +20,14 @@ final class Pulse implements AutoCloseable {
   private volatile long answeredAt = System.nanoTime();
   private volatile boolean closed;
 
-  Pulse(CqlSession session, Statement<?> question) {
+  Pulse(Supplier<CompletionStage<?>> question) {
     thread =
         Thread.ofVirtual()
             .name("cassandra-pulse")
             .start(
                 () -> {
                   while (!closed) {
-                    session.executeAsync(question).thenAccept(_ -> answeredAt = System.nanoTime());
+                    question.get().thenAccept(_ -> answeredAt = System.nanoTime());
                     LockSupport.parkNanos(PERIOD.toNanos());
                   }
                 });

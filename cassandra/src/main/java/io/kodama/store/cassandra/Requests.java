@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -27,11 +28,14 @@ final class Requests {
   private static final Duration FIRST_WAIT = Duration.ofMillis(50);
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
 
-  private final CqlSession session;
+  private final Supplier<CqlSession> session;
   private final Duration timeout;
   private final Semaphore free = new Semaphore(IN_FLIGHT);
 
-  Requests(CqlSession session, Duration timeout) {
+  /**
+   * @param session supplies the session for each attempt
+   */
+  Requests(Supplier<CqlSession> session, Duration timeout) {
     this.session = session;
     this.timeout = timeout;
   }
@@ -64,7 +68,7 @@ final class Requests {
       if (!free.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
         throw unavailable(new TimeoutException("too much waits for it"));
       }
-      question.ask(session, free::release);
+      question.ask(session.get(), free::release);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.kodama.store.cassandra;
 
-import com.datastax.oss.driver.api.core.ssl.ProgrammaticSslEngineFactory;
 import com.datastax.oss.driver.api.core.ssl.SslEngineFactory;
 import io.kodama.config.CassandraConfig;
 import io.kodama.config.ConfigException;
@@ -26,7 +25,7 @@ final class Tls {
    */
   static Optional<SslEngineFactory> of(CassandraConfig config) {
     return config.isEncrypted()
-        ? Optional.of(new ProgrammaticSslEngineFactory(context(config.authority()), null, true))
+        ? Optional.of(new NodeSslEngines(context(config.authority())))
         : Optional.empty();
   }
 

@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.kodama.config.CassandraConfig;
 import io.kodama.local.CassandraNode;
 import io.kodama.message.Message;
 import io.kodama.message.MessageKey;
 import io.kodama.message.RoomId;
 import io.kodama.store.RemoteMessageService;
 import io.kodama.store.StoreUnavailableException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -55,6 +58,30 @@ class LostNodesIT {
       refuses(store);
       node.resume();
       await().atMost(Duration.ofSeconds(30)).until(store::isReady);
+      store.put(2, List.of(second));
+      assertThat(store.run(ROOM, 1, 9)).containsExactly(first, second);
+    }
+  }
+
+  @Test
+  void shouldFindANodeThatReturnsAtAnotherAddress() {
+    nodes = TestCassandra.start(1);
+    CassandraNode node = nodes.getFirst();
+    AtomicReference<String> address = new AtomicReference<>("127.0.0.1");
+    CassandraService service = new CassandraService(_ -> InetAddress.getAllByName(address.get()));
+    CassandraConfig config = TestCassandra.config(nodes, "kodama", Duration.ofSeconds(20));
+    try (RemoteMessageService.Reached store = TestCassandra.reach(service, config)) {
+      Message first = CassandraRemoteMessageStoreIT.message(ROOM, 1);
+      Message second = CassandraRemoteMessageStoreIT.message(ROOM, 2);
+      store.put(1, List.of(first));
+
+      node.kill();
+      await().until(() -> !store.isReady());
+      node.moveTo("127.0.0.2");
+      node.start();
+      address.set("127.0.0.2");
+
+      await().atMost(Duration.ofMinutes(1)).until(store::isReady);
       store.put(2, List.of(second));
       assertThat(store.run(ROOM, 1, 9)).containsExactly(first, second);
     }

@@ -121,9 +121,13 @@ final class TestCassandra {
 
   /** Waits until the nodes know of each other. */
   static RemoteMessageService.Reached reach(CassandraConfig config) {
+    return reach(new CassandraService(), config);
+  }
+
+  static RemoteMessageService.Reached reach(CassandraService service, CassandraConfig config) {
     return await()
         .atMost(Duration.ofMinutes(2))
         .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
-        .until(() -> new CassandraService().reach(config), store -> store != null);
+        .until(() -> service.reach(config), store -> store != null);
   }
 }

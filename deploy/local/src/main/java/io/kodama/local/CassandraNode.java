@@ -1,6 +1,7 @@
 package io.kodama.local;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +32,7 @@ public final class CassandraNode extends Part {
   private String more = "";
   private List<String> flags = List.of();
   private String datacenter = "datacenter1";
+  private String address = "127.0.0.1";
 
   /**
    * @param cluster the ports of all nodes, each of which has as much as the others
@@ -78,6 +80,11 @@ public final class CassandraNode extends Part {
     datacenter = name;
   }
 
+  /** Makes a single node listen on another loopback address from its next start. */
+  public void moveTo(String loopbackAddress) {
+    address = loopbackAddress;
+  }
+
   public int port() {
     return cluster.get(index).cql();
   }
@@ -121,19 +128,19 @@ public final class CassandraNode extends Part {
   private String addresses() {
     String seeds =
         cluster.stream()
-            .map(node -> "127.0.0.1:" + node.storage())
+            .map(node -> address + ":" + node.storage())
             .collect(Collectors.joining(","));
     Ports own = cluster.get(index);
     return """
 
     seed_provider: [{class_name: org.apache.cassandra.locator.SimpleSeedProvider, parameters: [{seeds: "%s"}]}]
-    listen_address: 127.0.0.1
+    listen_address: %s
     storage_port: %d
-    rpc_address: 127.0.0.1
+    rpc_address: %s
     native_transport_port: %d
     initial_token: %d
     """
-        .formatted(seeds, own.storage(), own.cql(), token());
+        .formatted(seeds, address, own.storage(), address, own.cql(), token());
   }
 
   /** Where its share of the ring ends, which is as long as everybody's. */
@@ -170,6 +177,6 @@ public final class CassandraNode extends Part {
   @Override
   public boolean ready() {
     byte[] options = {4, 0, 0, 0, 5, 0, 0, 0, 0};
-    return exchange(port(), options, 5).equals("\u0084\0\0\0\6");
+    return exchange(new InetSocketAddress(address, port()), options, 5).equals("\u0084\0\0\0\6");
   }
 }

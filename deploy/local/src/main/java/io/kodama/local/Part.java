@@ -295,8 +295,12 @@ public abstract class Part implements AutoCloseable {
 
   /** What a port answers to a few bytes, or nothing. */
   static String exchange(int port, byte[] request, int atMost) {
+    return exchange(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), request, atMost);
+  }
+
+  static String exchange(InetSocketAddress address, byte[] request, int atMost) {
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 500);
+      socket.connect(address, 500);
       socket.setSoTimeout(2000);
       socket.getOutputStream().write(request);
       byte[] answer = socket.getInputStream().readNBytes(atMost);
