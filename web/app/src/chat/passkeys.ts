@@ -36,13 +36,45 @@ async function answer(
 ): Promise<PasskeyAnswer | undefined> {
   try {
     const credential = (await ask()) as PublicKeyCredential | null;
-    return credential === null
-      ? undefined
-      : { ticket, credential: JSON.stringify(credential.toJSON()) };
+    return credential === null ? undefined : { ticket, credential: serialize(credential) };
   } catch (refusal) {
     if (refusal instanceof DOMException) {
       return undefined; // Closed, timed out, or there already; the browser has said so.
     }
     throw refusal;
   }
+}
+
+/**
+ * Returns the parts of the credential's WebAuthn JSON form that the server verifies. Password
+ * manager extensions return look-alike objects on which `toJSON` and other methods are missing or
+ * throw, so this reads data properties only.
+ */
+function serialize({ id, rawId, type, response }: PublicKeyCredential): string {
+  const parts = response as Partial<
+    AuthenticatorAttestationResponse & AuthenticatorAssertionResponse
+  >;
+  const signed = parts.attestationObject
+    ? { attestationObject: base64url(parts.attestationObject) }
+    : {
+        authenticatorData: base64url(parts.authenticatorData),
+        signature: base64url(parts.signature),
+        userHandle: base64url(parts.userHandle),
+      };
+  return JSON.stringify({
+    id,
+    rawId: base64url(rawId),
+    type,
+    response: { clientDataJSON: base64url(parts.clientDataJSON), ...signed },
+    clientExtensionResults: {},
+  });
+}
+
+/** Returns undefined for missing or empty data. Some extensions use views instead of buffers. */
+function base64url(data: BufferSource | null | undefined): string | undefined {
+  const bytes = ArrayBuffer.isView(data)
+    ? new Uint8Array(data.buffer, data.byteOffset, data.byteLength)
+    : new Uint8Array(data ?? new ArrayBuffer(0));
+  const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+  return base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "") || undefined;
 }
