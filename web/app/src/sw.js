@@ -53,19 +53,36 @@ self.addEventListener("fetch", (event) => {
   }
 });
 
-/** A notification takes the place of an earlier one of the same room. */
+/** Pushes that arrive together are handled in order, so that each one replaces the one before. */
+let lastPush = Promise.resolve();
+
 self.addEventListener("push", (event) => {
-  const { title, body, topic, room_id: roomId } = event.data.json();
-  event.waitUntil(
-    self.registration.showNotification(title, {
-      body,
-      tag: topic,
-      renotify: true,
-      icon: `${BASE}/icons/kodama-192.png`,
-      data: { path: `${BASE}/r/${roomId}` },
-    }),
-  );
+  const push = event.data.json();
+  const shown = lastPush.then(() => notify(push));
+  lastPush = shown.catch(() => undefined);
+  event.waitUntil(shown);
 });
+
+/** Shows a notification in place of any earlier one for the same room. */
+async function notify({ title, body, topic, room_id: roomId }) {
+  try {
+    // iOS does not replace notifications by tag.
+    for (const earlier of await self.registration.getNotifications({ tag: topic })) {
+      if (earlier.tag === topic) {
+        earlier.close();
+      }
+    }
+  } catch {
+    // Safari revokes the subscription if a push shows nothing, so continue.
+  }
+  await self.registration.showNotification(title, {
+    body,
+    tag: topic,
+    renotify: true,
+    icon: `${BASE}/icons/kodama-192.png`,
+    data: { path: `${BASE}/r/${roomId}` },
+  });
+}
 
 self.addEventListener("notificationclick", (event) => {
   event.notification.close();

@@ -33,7 +33,9 @@ export async function turnOn(
   if (worker === undefined) {
     return "unsupported";
   }
-  const permission = await Notification.requestPermission();
+  // Without a user gesture, Safari resolves the request to "denied" even if permission is granted.
+  const permission =
+    Notification.permission === "granted" ? "granted" : await Notification.requestPermission();
   if (permission !== "granted") {
     return permission === "denied" ? "blocked" : "off";
   }
