@@ -31,7 +31,9 @@ import org.slf4j.LoggerFactory;
 public final class Mailer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Mailer.class);
-  private static final int AT_ONCE = 4;
+
+  /** Microsoft 365 allows three concurrent SMTP connections per mailbox. */
+  private static final int AT_ONCE = 3;
 
   /** Longer than a carrier takes. */
   private static final Duration LEASE = Duration.ofMinutes(5);

@@ -3,6 +3,7 @@ package io.kodama.mail.smtp;
 import io.kodama.config.MailConfig;
 import io.kodama.mail.Carrier;
 import io.kodama.mail.Letter;
+import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.Message.RecipientType;
 import jakarta.mail.MessagingException;
 import jakarta.mail.SendFailedException;
@@ -10,9 +11,11 @@ import jakarta.mail.Session;
 import jakarta.mail.Transport;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
+import java.io.IOException;
 import java.io.UnsupportedEncodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Date;
 import java.util.Map;
 import java.util.Properties;
@@ -30,19 +33,24 @@ public final class SmtpCarrier implements Carrier {
   /** Answers from here on are for good (RFC 5321, 4.2.1). */
   private static final int PERMANENT = 500;
 
-  private static final int MAX_REASON = 300;
+  /** "Authentication required" is a fault of the settings, not of the email (RFC 4954, 6). */
+  private static final int AUTHENTICATION_REQUIRED = 530;
+
+  private static final int MAX_REASON = 500;
 
   private final MailConfig config;
   private final Session session;
+  private final @Nullable OAuthTokens tokens;
 
   public SmtpCarrier(MailConfig config) {
-    this(config, Map.of());
+    this(config, Map.of(), InstantSource.system());
   }
 
   /**
    * @param more properties of the library
    */
-  SmtpCarrier(MailConfig config, Map<String, ?> more) {
+  SmtpCarrier(MailConfig config, Map<String, ?> more, InstantSource clock) {
+    this.tokens = config.oauth().map(oauth -> new OAuthTokens(oauth, clock)).orElse(null);
     this.config = config;
     Properties all = properties(config);
     all.putAll(more);
@@ -53,6 +61,9 @@ public final class SmtpCarrier implements Carrier {
     Properties all = new Properties();
     all.put("mail.smtp.host", config.host());
     all.put("mail.smtp.port", String.valueOf(config.port()));
+    // Otherwise EHLO and Message-ID use the machine's name, which relays reject if unqualified.
+    all.put("mail.smtp.localhost", config.ehloName());
+    all.put("mail.from", config.from());
     all.put("mail.smtp.connectiontimeout", String.valueOf(CONNECT_MILLIS));
     all.put("mail.smtp.timeout", String.valueOf(SILENCE_MILLIS));
     all.put("mail.smtp.writetimeout", String.valueOf(SILENCE_MILLIS));
@@ -67,6 +78,9 @@ public final class SmtpCarrier implements Carrier {
       case NONE -> {}
     }
     all.put("mail.smtp.auth", String.valueOf(!config.username().isEmpty()));
+    if (config.oauth().isPresent()) {
+      all.put("mail.smtp.auth.mechanisms", "XOAUTH2");
+    }
     return all;
   }
 
@@ -75,16 +89,36 @@ public final class SmtpCarrier implements Carrier {
     try {
       MimeMessage message = message(letter);
       try (Transport transport = session.getTransport("smtp")) {
-        if (config.username().isEmpty()) {
-          transport.connect();
-        } else {
-          transport.connect(config.username(), config.password());
-        }
+        connect(transport);
         transport.sendMessage(message, message.getAllRecipients());
       }
       return new Outcome.Taken();
-    } catch (MessagingException | UnsupportedEncodingException e) {
+    } catch (AuthenticationFailedException e) {
+      String advice =
+          tokens == null
+              ? "check mail.username and mail.password, or set mail.oauth for Microsoft 365"
+              : "check that the OAuth application may send from this mailbox with SMTP AUTH";
+      return new Outcome.Later(
+          "SMTP authentication as %s failed (%s): %s"
+              .formatted(config.username(), advice, reason(e)));
+    } catch (MessagingException | IOException e) {
       return outcome(e);
+    }
+  }
+
+  private void connect(Transport transport) throws MessagingException, IOException {
+    if (tokens != null) {
+      String token = tokens.get();
+      try {
+        transport.connect(config.username(), token);
+      } catch (AuthenticationFailedException e) {
+        tokens.rejected(token);
+        throw e;
+      }
+    } else if (config.username().isEmpty()) {
+      transport.connect();
+    } else {
+      transport.connect(config.username(), config.password());
     }
   }
 
@@ -115,6 +149,9 @@ public final class SmtpCarrier implements Carrier {
             case SMTPSendFailedException refused -> refused.getReturnCode();
             default -> 0;
           };
+      if (code == AUTHENTICATION_REQUIRED) {
+        return new Outcome.Later(reason(cause));
+      }
       if (code >= PERMANENT) {
         return new Outcome.Refused(reason(cause));
       }

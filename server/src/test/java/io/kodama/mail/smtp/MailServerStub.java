@@ -27,6 +27,9 @@ final class MailServerStub implements AutoCloseable {
   /** The commands it was given; those in TLS with {@code *} before them. */
   final List<String> heard = new CopyOnWriteArrayList<>();
 
+  /** Every line received, including message headers and bodies. */
+  final List<String> lines = new CopyOnWriteArrayList<>();
+
   /**
    * @param answers to commands, by their first word; an empty one is silence
    */
@@ -61,6 +64,7 @@ final class MailServerStub implements AutoCloseable {
     }
     boolean inLetter = false;
     for (String line = in.readLine(); line != null; line = in.readLine()) {
+      lines.add(line);
       if (inLetter) {
         inLetter = !line.equals(".");
         if (!inLetter) {

@@ -11,8 +11,11 @@ import io.kodama.mail.Carrier.Outcome;
 import io.kodama.mail.Letter;
 import jakarta.mail.internet.MimeMessage;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +39,17 @@ class SmtpCarrierIT {
     more.put("mail.smtp.ssl.socketFactory", certificate.trusting().getSocketFactory());
     more.put("mail.smtp.timeout", "300");
     return new SmtpCarrier(
-        new MailConfig("localhost", port, security, "", "", "chat@kodama.example"), more);
+        new MailConfig(
+            "localhost",
+            port,
+            security,
+            "",
+            "",
+            "chat@kodama.example",
+            "chat.kodama.example",
+            Optional.empty()),
+        more,
+        InstantSource.system());
   }
 
   @Test
@@ -86,5 +99,28 @@ class SmtpCarrierIT {
     assertThat(carried(Map.of("RCPT", "451 come again"))).isInstanceOf(Outcome.Later.class);
     assertThat(carried(Map.of("RCPT", ""))).isInstanceOf(Outcome.Later.class);
     assertThat(carrier(1, Security.TLS).carry(LETTER)).isInstanceOf(Outcome.Later.class);
+  }
+
+  @Test
+  void shouldUseConfiguredNamesInsteadOfTheMachineName() throws Exception {
+    try (MailServerStub server = new MailServerStub(certificate, Map.of())) {
+      carrier(server.port(), Security.STARTTLS).carry(LETTER);
+
+      assertThat(server.lines)
+          .startsWith("EHLO chat.kodama.example", "STARTTLS", "EHLO chat.kodama.example")
+          .anyMatch(line -> line.matches("Message-ID: <.+@kodama\\.example>"));
+    }
+  }
+
+  @Test
+  void shouldKeepAnEmailWhenTheServerRequiresAuthentication() throws Exception {
+    for (String command : List.of("MAIL", "RCPT")) {
+      try (MailServerStub server =
+          new MailServerStub(certificate, Map.of(command, "530 5.7.57 Client not authenticated"))) {
+        assertThat(carrier(server.port(), Security.STARTTLS).carry(LETTER))
+            .isInstanceOfSatisfying(
+                Outcome.Later.class, later -> assertThat(later.reason()).contains("5.7.57"));
+      }
+    }
   }
 }
