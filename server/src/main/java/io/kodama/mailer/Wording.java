@@ -6,14 +6,13 @@ import io.kodama.store.LetterStore.Receiver;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.time.format.FormatStyle;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** What letters say: one for each language. */
 enum Wording {
   EN(
-      Locale.UK,
+      "d MMMM y",
       "A new password for %s",
       """
       %s, somebody asked for a new password for your account %s at %s.
@@ -45,7 +44,7 @@ enum Wording {
       If not, do nothing.
       """),
   JA(
-      Locale.JAPAN,
+      "y年M月d日",
       "%sの新しいパスワード",
       """
       %sさん
@@ -79,8 +78,11 @@ enum Wording {
       お心当たりがなければ、何もする必要はありません。
       """);
 
-  /** What mail programs make a link of: a name must not lead anywhere. */
-  private static final Pattern LINKING = Pattern.compile("(?<=\\S)[.:/@](?=\\S)");
+  /**
+   * Punctuation that lets an email client turn a name into a link. {@code =?} starts an encoded
+   * word (RFC 2047), which the client would decode to arbitrary text in a header.
+   */
+  private static final Pattern LINKING = Pattern.compile("(?<=\\S)[.:/@\\\\。．｡](?=\\S)|(?<==)\\?");
 
   /** Shows nothing, and ends what could be an address. */
   private static final String JOINT = "\u200C";
@@ -94,14 +96,15 @@ enum Wording {
   private final String join;
 
   Wording(
-      Locale locale,
+      String datePattern,
       String resetSubject,
       String reset,
       String inviteSubject,
       String invite,
       String joinSubject,
       String join) {
-    this.day = DateTimeFormatter.ofLocalizedDate(FormatStyle.LONG).withLocale(locale);
+    // A minimal Java runtime has locale data for US English only.
+    this.day = DateTimeFormatter.ofPattern(datePattern, Locale.US);
     this.resetSubject = resetSubject;
     this.reset = reset;
     this.inviteSubject = inviteSubject;
@@ -118,24 +121,26 @@ enum Wording {
    * @param team its name
    */
   Letter reset(Receiver to, String team, String url) {
+    String sender = plain(team);
     return new Letter(
         to.address(),
-        team,
-        resetSubject.formatted(team),
-        reset.formatted(plain(to.displayName()), plain(to.username()), plain(team), url));
+        sender,
+        resetSubject.formatted(sender),
+        reset.formatted(plain(to.displayName()), plain(to.username()), sender, url));
   }
 
   Letter invite(Addressee to, String team, String url) {
-    String by = to.invitedBy();
-    if (by == null) {
+    String sender = plain(team);
+    if (to.invitedBy() == null) {
       return new Letter(
-          to.email(), team, joinSubject.formatted(team), join.formatted(plain(team), url));
+          to.email(), sender, joinSubject.formatted(sender), join.formatted(sender, url));
     }
+    String by = plain(to.invitedBy());
     return new Letter(
         to.email(),
-        team,
-        inviteSubject.formatted(by, team),
-        invite.formatted(plain(by), plain(team), url, day(to.expiresAt())));
+        sender,
+        inviteSubject.formatted(by, sender),
+        invite.formatted(by, sender, url, day(to.expiresAt())));
   }
 
   private String day(Instant time) {
