@@ -14,11 +14,27 @@ WHERE l.letter_id = d.letter_id
 RETURNING l.letter_id, l.kind, l.typed, l.user_id, l.code_id, l.language, l.attempts, l.created_at
 
 -- name: who_forgot
--- Who has that user name or address, and an address at all.
-INSERT INTO letters (kind, user_id, language, created_at, due_at)
-SELECT 'reset', user_id, :language, :now, :now FROM users
+-- Active users with that username or address who can receive email.
+SELECT user_id FROM users
 WHERE (username_key = :key OR lower(email) = :key) AND email IS NOT NULL AND NOT deactivated AND NOT former
 ORDER BY user_id LIMIT :most
+
+-- name: add_invite_letters
+-- Queues all of them, or none if the queue would exceed :most.
+INSERT INTO letters (kind, code_id, language, created_at, due_at)
+SELECT 'invite', unnest(:code_ids::bigint[]), :language, :now, :now
+WHERE (SELECT count(*) FROM letters) + cardinality(:code_ids::bigint[]) <= :most
+
+-- name: lock_email_usage
+SELECT FROM users WHERE user_id = :user_id FOR NO KEY UPDATE
+
+-- name: email_usage
+-- Deletes the user's expired rows and returns the rest, earliest first.
+WITH expired AS (DELETE FROM email_usage WHERE user_id = :user_id AND kind = :kind AND expires_at <= :now)
+SELECT expires_at FROM email_usage WHERE user_id = :user_id AND kind = :kind AND expires_at > :now ORDER BY expires_at
+
+-- name: add_email_usage
+INSERT INTO email_usage (user_id, kind, expires_at) SELECT :user_id, :kind, :expires_at FROM generate_series(1, :count)
 
 -- name: asked_to_join
 -- An invitation from nobody, and the letter with it, which gives it its code: until then it has one that nothing is the hash of.

@@ -13,10 +13,12 @@ import io.kodama.config.Rate;
 import io.kodama.config.TeamConfig;
 import io.kodama.config.TeamConfig.Registration;
 import io.kodama.message.RoomId;
+import io.kodama.store.InviteStore;
+import io.kodama.store.InviteStore.Invite;
 import io.kodama.store.LetterStore;
+import io.kodama.store.LetterStore.Queued;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +31,14 @@ final class LetterRoutes {
 
   private static final int MOST_AT_ONCE = 200;
 
-  /** Letters that somebody can be bothered with. */
+  private static final String DAILY_LIMIT =
+      "No invitations were sent: you can send at most %d email invitations in 24 hours."
+          .formatted(LetterStore.INVITATIONS_PER_DAY);
+
+  /**
+   * Requests for one username or address. The store applies the limit per account later, so that
+   * the response does not depend on whether the account exists.
+   */
   private static final Rate TO_ONE = new Rate(3, Duration.ofHours(1), 3);
 
   private final Optional<LetterStore> letters;
@@ -87,7 +96,7 @@ final class LetterRoutes {
         && limits.ask("letter:" + name.get().toLowerCase(Locale.ROOT), TO_ONE)
             instanceof Decision.Allowed
         && !open.addForgotten(name.get(), language, clock.instant())) {
-      throw tooMany();
+      throw queueFull();
     }
     return Answer.done();
   }
@@ -113,13 +122,13 @@ final class LetterRoutes {
     }
     if (limits.ask("letter:" + email.toLowerCase(Locale.ROOT), TO_ONE) instanceof Decision.Allowed
         && !open.addJoining(email, language, clock.instant())) {
-      throw tooMany();
+      throw queueFull();
     }
     return Answer.done();
   }
 
-  private static Problem tooMany() {
-    return Problem.busy("too many letters wait to be sent", Duration.ofMinutes(1));
+  private static Problem queueFull() {
+    return Problem.busy("The email queue is full. Try again later.", Duration.ofMinutes(1));
   }
 
   private Answer invite(Call call) {
@@ -128,21 +137,29 @@ final class LetterRoutes {
     String language = Fields.language(body.language());
     Duration lifetime = InviteRoutes.lifetime(body.expiresIn());
     List<RoomId> rooms = invites.rooms(body.roomIds(), call);
-    if (letters.isEmpty()) {
-      throw noMail();
+    LetterStore queue = letters.orElseThrow(LetterRoutes::noMail);
+    boolean limited = !call.person().admin();
+    if (limited && addresses.size() > LetterStore.INVITATIONS_PER_DAY) {
+      throw Problem.invalid(DAILY_LIMIT + " Use fewer addresses.");
     }
-    List<InviteView> sent = new ArrayList<>();
-    for (String address : addresses) {
-      if (!call.person().admin()) {
-        limits.letterBy(call.userId());
-      }
-      sent.add(
-          invitations
-              .send(call.userId(), rooms, address, language, lifetime, call.actor())
-              .map(invite -> InviteView.of(invite, null, null))
-              .orElseThrow(InviteRoutes::tooMany));
-    }
-    return Answer.created(new Invites(sent));
+    List<Invite> batch =
+        addresses.stream()
+            .map(address -> invitations.draft(call.userId(), rooms, address, lifetime))
+            .toList();
+    return switch (queue.addInvitations(batch, language, limited, call.actor())) {
+      case Queued.All() ->
+          Answer.created(
+              new Invites(
+                  batch.stream().map(invite -> InviteView.of(invite, null, null)).toList()));
+      case Queued.OverDailyLimit(Duration retryAfter) ->
+          throw Problem.rateLimited(
+              DAILY_LIMIT + " Use fewer addresses or try again later.", retryAfter);
+      case Queued.TooManyActive() ->
+          throw Problem.invalid(
+              "No invitations were sent: you can have at most %d active invitations. Revoke some first."
+                  .formatted(InviteStore.MOST));
+      case Queued.QueueFull() -> throw queueFull();
+    };
   }
 
   private static Set<String> addresses(List<@Nullable String> emails) {

@@ -18,9 +18,6 @@ final class Limits {
   /** Changes of one's own profile, of which everybody hears. */
   private static final Rate PROFILES = new Rate(1, Duration.ofSeconds(2), 30);
 
-  /** Invitations that one person has sent by e-mail. */
-  private static final Rate LETTERS = Rate.perDay(100, 50);
-
   /** Commands and buttons of one person: each has another program called. */
   private static final Rate PROGRAMS = Rate.perSecond(5, 30);
 
@@ -43,10 +40,6 @@ final class Limits {
 
   void roomBy(UserId user) {
     take("rooms:" + user, rooms);
-  }
-
-  void letterBy(UserId user) {
-    take("letters:" + user, LETTERS);
   }
 
   void changeBy(UserId user) {

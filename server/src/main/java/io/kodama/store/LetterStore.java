@@ -3,6 +3,7 @@ package io.kodama.store;
 import io.kodama.message.UserId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,37 @@ public interface LetterStore {
 
   /** Letters that wait at a time. */
   int MOST = 20_000;
+
+  /** Email invitations that a user other than an administrator may send in any 24 hours. */
+  int INVITATIONS_PER_DAY = 100;
+
+  /** Password reset emails that unauthenticated requests can cause for one account in any hour. */
+  int RESETS_PER_HOUR = 3;
+
+  /**
+   * Stores invitations and queues an email for each, all or nothing.
+   *
+   * @param invites at least one, all by the same user and each with an address
+   * @param limited whether {@link #INVITATIONS_PER_DAY} applies; the list must not be longer then
+   */
+  Queued addInvitations(
+      List<InviteStore.Invite> invites, String language, boolean limited, Actor by);
+
+  /** The result of {@link #addInvitations}. */
+  sealed interface Queued {
+    record All() implements Queued {}
+
+    /**
+     * @param retryAfter the time until the same number of invitations fits into the limit
+     */
+    record OverDailyLimit(Duration retryAfter) implements Queued {}
+
+    /** The user would have more than {@link InviteStore#MOST} active invitations. */
+    record TooManyActive() implements Queued {}
+
+    /** More than {@link #MOST} emails would be queued. */
+    record QueueFull() implements Queued {}
+  }
 
   /**
    * Somebody says that they forgot their password; whether anybody is meant is seen later, when
@@ -42,7 +74,8 @@ public interface LetterStore {
 
   /**
    * Puts letters to everybody who is meant in the place of this one, which somebody asked for who
-   * is not signed in. Who wants an account and has none gets an invitation from nobody.
+   * is not signed in. Who wants an account and has none gets an invitation from nobody. Accounts
+   * that have reached {@link #RESETS_PER_HOUR} are skipped.
    *
    * @param expires when that is good no more
    */

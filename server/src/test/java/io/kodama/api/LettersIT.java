@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -238,5 +239,30 @@ class LettersIT {
     assertThat(server.call(null, "GET", "/invites/" + code).status()).isEqualTo(404);
     assertThat(api.admin().patch("/admin/settings", Map.of("email_domains", List.of("x"))).status())
         .isEqualTo(422);
+  }
+
+  private Reply invite(Person by, int count) {
+    String prefix = api.newName();
+    List<String> emails =
+        IntStream.range(0, count).mapToObj(i -> prefix + i + "@batch.example").toList();
+    return by.post("/invites/letters", Map.of("emails", emails));
+  }
+
+  @Test
+  void shouldSendAllInvitationsOrNoneWithinTheDailyLimit() {
+    Person ann = api.person();
+
+    assertThat(invite(ann, 101).status()).isEqualTo(422);
+    assertThat(invite(ann, 60).status()).isEqualTo(201);
+    Reply refused = invite(ann, 41);
+
+    assertThat(refused.status()).isEqualTo(429);
+    assertThat(refused.text("detail")).contains("No invitations were sent", "100");
+    assertThat(ann.get("/invites").json().get("invites")).hasSize(60);
+    assertThat(invite(ann, 40).status()).isEqualTo(201);
+    assertThat(invite(ann, 1).status()).isEqualTo(429);
+    await()
+        .until(
+            () -> sent.stream().filter(one -> one.to().endsWith("@batch.example")).count() == 100);
   }
 }

@@ -62,8 +62,7 @@ public final class PostgresInviteStore implements InviteStore {
         });
   }
 
-  private static boolean insert(Connection connection, Invite invite, TokenHash code)
-      throws SQLException {
+  static boolean insert(Connection connection, Invite invite, TokenHash code) throws SQLException {
     Integer uses = invite.usesLeft();
     try (Query statement = INSERT.on(connection)) {
       statement.set("code_id", invite.id());

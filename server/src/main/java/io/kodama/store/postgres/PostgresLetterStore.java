@@ -3,19 +3,24 @@ package io.kodama.store.postgres;
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
 import io.kodama.store.AuditStore.Action;
+import io.kodama.store.InviteStore.Invite;
 import io.kodama.store.LetterStore;
+import io.kodama.store.TokenHash;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Letters on PostgreSQL. */
 public final class PostgresLetterStore implements LetterStore {
 
   private static final Sql ADD = Sql.of("letters", "add_letter");
+  private static final Sql ADD_INVITES = Sql.of("letters", "add_invite_letters");
   private static final Sql TAKE = Sql.of("letters", "take_letter");
   private static final Sql WHO_FORGOT = Sql.of("letters", "who_forgot");
   private static final Sql ASKED_TO_JOIN = Sql.of("letters", "asked_to_join");
@@ -63,8 +68,62 @@ public final class PostgresLetterStore implements LetterStore {
         });
   }
 
+  @Override
+  public Queued addInvitations(List<Invite> invites, String language, boolean limited, Actor by) {
+    return database.transact(
+        "add email invitations",
+        connection -> {
+          Queued result = addInvitations(connection, invites, language, limited, by);
+          if (!(result instanceof Queued.All)) {
+            connection.rollback();
+          }
+          return result;
+        });
+  }
+
+  private static Queued addInvitations(
+      Connection connection, List<Invite> invites, String language, boolean limited, Actor by)
+      throws SQLException {
+    Instant now = invites.getFirst().createdAt();
+    if (limited) {
+      Optional<Duration> wait =
+          EmailLimit.INVITATIONS.charge(
+              connection, invites.getFirst().userId(), invites.size(), now);
+      if (wait.isPresent()) {
+        return new Queued.OverDailyLimit(wait.get());
+      }
+    }
+    for (Invite invite : invites) {
+      // No code has this hash. The real code is generated when the email is sent.
+      TokenHash placeholder = new TokenHash("none " + UUID.randomUUID());
+      if (!PostgresInviteStore.insert(connection, invite, placeholder)) {
+        return new Queued.TooManyActive();
+      }
+    }
+    try (Query statement = ADD_INVITES.on(connection)) {
+      statement.setLongs("code_ids", invites, Invite::id);
+      statement.set("language", language);
+      statement.set("now", now);
+      statement.set("most", MOST);
+      if (statement.update() == 0) {
+        return new Queued.QueueFull();
+      }
+    }
+    AuditLog audit = new AuditLog(connection, by, now);
+    for (Invite invite : invites) {
+      audit.add(Action.INVITE_MADE, Long.toString(invite.id()));
+    }
+    return new Queued.All();
+  }
+
   /** False when too many wait. */
   static boolean add(Connection connection, Subject subject, String language, Instant now)
+      throws SQLException {
+    return add(connection, subject, language, now, MOST);
+  }
+
+  private static boolean add(
+      Connection connection, Subject subject, String language, Instant now, int capacity)
       throws SQLException {
     try (Query statement = ADD.on(connection)) {
       statement.set("kind", kind(subject));
@@ -74,7 +133,7 @@ public final class PostgresLetterStore implements LetterStore {
       statement.setOrNull("code_id", subject instanceof Subject.Invite(long id) ? id : null);
       statement.set("language", language);
       statement.set("now", now);
-      statement.set("most", MOST);
+      statement.set("most", capacity);
       return statement.update() > 0;
     }
   }
@@ -138,16 +197,26 @@ public final class PostgresLetterStore implements LetterStore {
         });
   }
 
-  /** Whether somebody has that name or address, who gets a link for a new password. */
+  /**
+   * Queues a password reset email for each matching account that is within its limit.
+   *
+   * @return whether any account matches, even if it is over its limit
+   */
   private static boolean remind(Connection connection, String typed, String language, Instant now)
       throws SQLException {
+    List<UserId> users;
     try (Query statement = WHO_FORGOT.on(connection)) {
-      statement.set("language", language);
       statement.set("key", Rows.key(typed));
-      statement.set("now", now);
       statement.set("most", MOST_ALIKE);
-      return statement.update() > 0;
+      users = statement.all(row -> new UserId(row.getLong(1)));
     }
+    for (UserId user : users) {
+      if (EmailLimit.RESETS.charge(connection, user, 1, now).isEmpty()) {
+        // The request was already accepted, so a full queue must not drop it.
+        add(connection, new Subject.Reset(user), language, now, Integer.MAX_VALUE);
+      }
+    }
+    return !users.isEmpty();
   }
 
   private static void invite(
