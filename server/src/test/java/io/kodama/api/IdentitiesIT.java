@@ -373,4 +373,71 @@ class IdentitiesIT {
       assertThat(expect(ann, wrong).status()).as(wrong.toString()).isEqualTo(422);
     }
   }
+
+  /** Okta's ID token: an address and groups, but no {@code email_verified}. */
+  private void oktaUser(JWTClaimsSet.Builder claims) {
+    claims.subject(subject).claim("email", "sakura@morino.example").claim("groups", List.of("x"));
+  }
+
+  private static Map<String, Object> userInfo(String sub, String email, boolean verified) {
+    return Map.of("sub", sub, "email", email, "email_verified", verified);
+  }
+
+  @Test
+  void shouldAskUserInfoWhetherTheAddressIsVerified() {
+    server = serve(Registration.OPEN, List.of("morino.example"), Map.of());
+
+    provider.userInfo(200, userInfo(subject, "Sakura@morino.example", true));
+    assertThat(confirm(this::oktaUser).status()).isEqualTo(200);
+    assertThat(confirm(claims -> oktaUser(claims.claim("email_verified", false))).code())
+        .as("the ID token takes precedence")
+        .isEqualTo("identity_refused");
+
+    for (Map<String, Object> unproven :
+        List.of(
+            userInfo(subject, "sakura@morino.example", false),
+            userInfo(subject, "sakura@elsewhere.example", true),
+            userInfo("another subject", "sakura@morino.example", true))) {
+      provider.userInfo(200, unproven);
+      assertThat(confirm(this::oktaUser).code()).as("%s", unproven).isEqualTo("identity_refused");
+    }
+  }
+
+  @Test
+  void shouldFailOnAUserInfoOutageOnlyWhenItsClaimsAreNeeded() {
+    provider.userInfo(503, Map.of());
+
+    assertThat(confirm(this::oktaUser).status()).isEqualTo(200);
+    assertThat(confirm(this::person).status()).as("groups are unknown").isEqualTo(503);
+    server = serve(Registration.OPEN, List.of("morino.example"), Map.of());
+    assertThat(confirm(this::oktaUser).status()).isEqualTo(503);
+  }
+
+  @Test
+  void shouldAcceptHs256OnlyWithTheClientSecret() {
+    provider.signWithHmac(SmallProvider.SECRET, "HS256");
+    assertThat(confirm(this::person).status()).isEqualTo(200);
+
+    for (String wrongKey : List.of(SmallProvider.SECRET + "x", provider.publicKey())) {
+      provider.signWithHmac(wrongKey, "HS256");
+      assertThat(confirm(this::person).code()).isEqualTo("identity_invalid");
+    }
+  }
+
+  @Test
+  void shouldRefuseHs256ThatTheProviderDoesNotAdvertise() {
+    provider.signWithHmac(SmallProvider.SECRET, "ES256");
+
+    assertThat(confirm(this::person).code()).isEqualTo("identity_invalid");
+  }
+
+  @Test
+  void shouldRefuseHs256WithAShortSecret() {
+    provider.useSecret("short");
+    // HMAC pads a key with zeros, so this signature matches the short secret.
+    provider.signWithHmac("short" + "\0".repeat(27), "HS256");
+    server = serve(Registration.OPEN, List.of(), Map.of());
+
+    assertThat(confirm(this::person).code()).isEqualTo("identity_invalid");
+  }
 }

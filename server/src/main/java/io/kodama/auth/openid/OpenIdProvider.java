@@ -25,10 +25,7 @@ import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
-import com.nimbusds.openid.connect.sdk.UserInfoRequest;
-import com.nimbusds.openid.connect.sdk.UserInfoResponse;
 import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
-import com.nimbusds.openid.connect.sdk.claims.UserInfo;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 import io.kodama.auth.OutsideAccount;
 import io.kodama.auth.Tickets;
@@ -39,7 +36,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
@@ -180,44 +176,37 @@ public final class OpenIdProvider {
           BadJOSEException {
     JWT token = tokens.getOIDCTokens().getIDToken();
     JWTClaimsSet said = token.getJWTClaimsSet();
+    if (said == null) {
+      return new Arrival.Refused("the ID token is encrypted; turn off encryption at the provider");
+    }
     String named = said.getIssuer() == null ? "" : said.getIssuer();
     String expected =
         provider.issuers().expected(named, said.getClaim("tid") instanceof String t ? t : "");
     IDTokenValidator validator =
         new IDTokenValidator(
-            new Issuer(expected), new ClientID(config.clientId()), provider.keys(), null);
+            new Issuer(expected),
+            new ClientID(config.clientId()),
+            new IdTokenKeys(provider, config.clientSecret()),
+            null);
     validator.setMaxClockSkew((int) SKEW.toSeconds());
     IDTokenClaimsSet verified = validator.validate(token, nonce);
-    Map<String, Object> all = new HashMap<>(verified.toJSONObject());
-    ProviderClaims claims = new ProviderClaims(all);
-    if (claims.text("email").isEmpty() || !claims.has(config.groupsClaim())) {
-      more(provider, tokens, verified).forEach(all::putIfAbsent);
-    }
+    ProviderClaims claims =
+        new UserInfoClaims(config, http)
+            .complete(
+                verified,
+                provider.metadata().getUserInfoEndpointURI(),
+                tokens.getOIDCTokens().getAccessToken());
     if (!claims.isIn(config.domains(), provider.issuers().isGoogle())) {
+      if (claims.verifiedEmail().isEmpty()) {
+        LOG.info(
+            "sign-in refused: openid.{}.domains requires an email claim with email_verified",
+            config.id());
+      }
       return new Arrival.Stranger();
     }
     return new Arrival.Known(
         claims.account(
             config, provider.issuers().kept(expected), verified.getSubject().getValue()));
-  }
-
-  /** Some providers say little in the token, and the rest only when asked for it. */
-  private Map<String, Object> more(
-      Description provider, OIDCTokenResponse tokens, IDTokenClaimsSet verified)
-      throws IOException, ParseException {
-    URI endpoint = provider.metadata().getUserInfoEndpointURI();
-    if (endpoint == null) {
-      return Map.of();
-    }
-    UserInfoResponse answer =
-        UserInfoResponse.parse(
-            new UserInfoRequest(endpoint, tokens.getOIDCTokens().getAccessToken())
-                .toHTTPRequest()
-                .send(http));
-    UserInfo info = answer.indicatesSuccess() ? answer.toSuccessResponse().getUserInfo() : null;
-    return info != null && info.getSubject().equals(verified.getSubject())
-        ? info.toJSONObject()
-        : Map.of();
   }
 
   /**

@@ -34,6 +34,8 @@ final class ProviderHttp implements HTTPRequestSender, ResourceRetriever {
 
   private final HttpClient client =
       HttpClient.newBuilder()
+          // Without TLS, HTTP/2 adds "Upgrade: h2c", and some servers then ignore the body.
+          .version(HttpClient.Version.HTTP_1_1)
           .connectTimeout(Duration.ofSeconds(4))
           .followRedirects(HttpClient.Redirect.NEVER)
           .executor(

@@ -4,6 +4,7 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWKSet;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A provider of the tests' own, on this machine: it keeps to OpenID Connect, but for what a test
@@ -41,12 +43,17 @@ import java.util.function.Consumer;
 public final class SmallProvider implements AutoCloseable {
 
   public static final String CLIENT = "kodama";
-  private static final String SECRET = "between the two of us";
+  public static final String SECRET = "between the two of us and long enough for HS256";
 
   private final HttpServer server;
   private final Map<String, Grant> codes = new ConcurrentHashMap<>();
   private volatile ECKey key = newKey();
   private volatile String issuer;
+  private volatile String secret = SECRET;
+  private volatile String advertisedAlgorithm = "ES256";
+  private volatile @Nullable String hmacKey;
+  private volatile int userInfoStatus = 404;
+  private volatile Map<String, Object> userInfo = Map.of();
 
   /** Told apart by what it calls itself, where that is not its address. */
   private record Grant(Map<String, List<String>> asked, Consumer<JWTClaimsSet.Builder> change) {
@@ -89,7 +96,7 @@ public final class SmallProvider implements AutoCloseable {
         "Morino",
         address(),
         CLIENT,
-        SECRET,
+        secret,
         List.of("profile"),
         domains,
         "groups",
@@ -100,6 +107,28 @@ public final class SmallProvider implements AutoCloseable {
   /** Signs with another key from now on; the old one is forgotten. */
   public void changeKey() {
     key = newKey();
+  }
+
+  /** Sets the client secret. Call it before {@link #config}. */
+  public void useSecret(String clientSecret) {
+    secret = clientSecret;
+  }
+
+  /** Signs ID tokens with HS256 and this key, and lists the given algorithm in its metadata. */
+  public void signWithHmac(String signingKey, String advertised) {
+    hmacKey = signingKey;
+    advertisedAlgorithm = advertised;
+  }
+
+  /** Returns the published signing key as JSON. */
+  public String publicKey() {
+    return key.toPublicJWK().toJSONString();
+  }
+
+  /** Sets the response of the UserInfo endpoint. */
+  public void userInfo(int status, Map<String, Object> claims) {
+    userInfoStatus = status;
+    userInfo = claims;
   }
 
   /** Calls itself something else from now on. */
@@ -128,6 +157,7 @@ public final class SmallProvider implements AutoCloseable {
         case "/.well-known/openid-configuration" -> answer(exchange, 200, description());
         case "/keys" -> answer(exchange, 200, new JWKSet(key.toPublicJWK()).toJSONObject());
         case "/token" -> token(exchange);
+        case "/userinfo" -> answer(exchange, userInfoStatus, userInfo);
         default -> answer(exchange, 404, Map.of());
       }
     }
@@ -141,6 +171,8 @@ public final class SmallProvider implements AutoCloseable {
         address() + "/authorize",
         "token_endpoint",
         address() + "/token",
+        "userinfo_endpoint",
+        address() + "/userinfo",
         "jwks_uri",
         address() + "/keys",
         "response_types_supported",
@@ -148,7 +180,7 @@ public final class SmallProvider implements AutoCloseable {
         "subject_types_supported",
         List.of("public"),
         "id_token_signing_alg_values_supported",
-        List.of("ES256"));
+        List.of(advertisedAlgorithm));
   }
 
   private void token(HttpExchange exchange) throws IOException {
@@ -166,14 +198,14 @@ public final class SmallProvider implements AutoCloseable {
         Map.of("access_token", "x", "token_type", "Bearer", "id_token", idToken(grant)));
   }
 
-  private static boolean isFor(Grant grant, Map<String, List<String>> sent, HttpExchange exchange) {
+  private boolean isFor(Grant grant, Map<String, List<String>> sent, HttpExchange exchange) {
     CodeChallenge challenge =
         CodeChallenge.compute(
             CodeChallengeMethod.S256, new CodeVerifier(first(sent, "code_verifier")));
     String credentials =
         Base64.getEncoder()
             .encodeToString(
-                (CLIENT + ":" + SECRET.replace(' ', '+')).getBytes(StandardCharsets.UTF_8));
+                (CLIENT + ":" + secret.replace(' ', '+')).getBytes(StandardCharsets.UTF_8));
     return challenge.getValue().equals(grant.asked("code_challenge"))
         && grant.asked("redirect_uri").equals(first(sent, "redirect_uri"))
         && ("Basic " + credentials).equals(exchange.getRequestHeaders().getFirst("Authorization"));
@@ -191,12 +223,15 @@ public final class SmallProvider implements AutoCloseable {
             .claim("nonce", grant.asked("nonce"));
     grant.change().accept(claims);
     ECKey signing = key;
+    String hmac = hmacKey;
     SignedJWT token =
         new SignedJWT(
-            new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(signing.getKeyID()).build(),
+            new JWSHeader.Builder(hmac == null ? JWSAlgorithm.ES256 : JWSAlgorithm.HS256)
+                .keyID(signing.getKeyID())
+                .build(),
             claims.build());
     try {
-      token.sign(new ECDSASigner(signing));
+      token.sign(hmac == null ? new ECDSASigner(signing) : new MACSigner(hmac));
     } catch (JOSEException e) {
       throw new AssertionError(e);
     }
