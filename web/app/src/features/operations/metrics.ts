@@ -61,6 +61,7 @@ export interface Process {
   readonly diskFree: number | null;
   readonly diskTotal: number | null;
   readonly certificateEndsAtMs: number | null;
+  readonly certificateOverdueAtMs: number | null;
   readonly backupAtMs: number | null;
 }
 
@@ -161,6 +162,7 @@ function parseProcess(json: Json): Process {
     diskFree: number(json["diskFreeBytes"]),
     diskTotal: number(json["diskTotalBytes"]),
     certificateEndsAtMs: time(json["certificateEndsAt"]),
+    certificateOverdueAtMs: time(json["certificateOverdueAt"]),
     backupAtMs: time(json["backupAt"]),
   };
 }

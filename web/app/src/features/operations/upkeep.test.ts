@@ -40,6 +40,14 @@ describe("upkeep", () => {
     expect(all.versions).toEqual(["1.0", "1.1"]);
   });
 
+  it("shouldWarnOfACertificateOnlyWhenItsRenewalIsOverdue", () => {
+    const level = (certificateOverdueAt: string) =>
+      looked({ certificateEndsAt: "2026-05-17T00:00:00Z", certificateOverdueAt }).certificate
+        ?.level;
+    expect(level("2026-05-05T00:00:00Z")).toBe("good");
+    expect(level("2026-05-01T00:00:00Z")).toBe("soon");
+  });
+
   it("shouldKnowWhatCannotWait", () => {
     const all = looked({
       diskFreeBytes: 1e6,

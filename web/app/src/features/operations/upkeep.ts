@@ -22,6 +22,7 @@ const LOW_DISK = 0.1;
 const FULL_DISK = 16 * 1024 * 1024;
 /** Of the quota of files; as the alert has it. */
 const MUCH = 0.9;
+/** For servers of an earlier release, which do not report when renewal is overdue. */
 const CERTIFICATE_DAYS = 30;
 const BACKUP_DAYS = 2;
 
@@ -30,12 +31,11 @@ export function upkeep(processes: readonly Process[], nowMs: number): Upkeep {
     diskFree === null || !diskTotal ? [] : [{ free: diskFree, total: diskTotal }],
   );
   const [disk] = disks.sort((a, b) => a.free / a.total - b.free / b.total);
-  const ends = processes.flatMap(({ certificateEndsAtMs }) => certificateEndsAtMs ?? []);
   const backups = processes.flatMap(({ backupAtMs }) => backupAtMs ?? []);
   return {
     disk: disk === undefined ? null : { ...disk, level: diskLevel(disk.free, disk.total) },
     versions: [...new Set(processes.map((process) => process.version))].filter(Boolean).sort(),
-    certificate: ends.length === 0 ? null : certificate(Math.min(...ends), nowMs),
+    certificate: certificate(processes, nowMs),
     backup: backup(backups.length === 0 ? null : Math.max(...backups), nowMs),
   };
 }
@@ -50,9 +50,17 @@ export function filesLevel({ filesBytes, quota }: StoredFiles): Level {
   return share >= 1 ? "now" : share > MUCH ? "soon" : "good";
 }
 
-function certificate(endsAtMs: number, nowMs: number) {
-  const days = (endsAtMs - nowMs) / DAY_MS;
-  const level: Level = days < 0 ? "now" : days < CERTIFICATE_DAYS ? "soon" : "good";
+function certificate(processes: readonly Process[], nowMs: number) {
+  const ends = processes.flatMap(({ certificateEndsAtMs }) => certificateEndsAtMs ?? []);
+  if (ends.length === 0) {
+    return null;
+  }
+  const endsAtMs = Math.min(...ends);
+  const isOverdue = processes.some(
+    ({ certificateEndsAtMs: end, certificateOverdueAtMs: overdue }) =>
+      end !== null && nowMs > (overdue ?? end - CERTIFICATE_DAYS * DAY_MS),
+  );
+  const level: Level = nowMs > endsAtMs ? "now" : isOverdue ? "soon" : "good";
   return { endsAtMs, level };
 }
 

@@ -2,6 +2,7 @@ package io.kodama.api;
 
 import static io.kodama.api.Permission.ADMIN_READ;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.operations.ProcessSample;
 import io.kodama.operations.Samples;
 import io.kodama.operations.SystemSample;
@@ -53,6 +54,7 @@ final class OperationsRoutes {
       @Nullable Long diskFreeBytes,
       @Nullable Long diskTotalBytes,
       @Nullable Instant certificateEndsAt,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant certificateOverdueAt,
       @Nullable Instant backupAt,
       @Nullable Instant oldestBackupAt) {
 
@@ -81,6 +83,7 @@ final class OperationsRoutes {
           disk == null ? null : disk.free(),
           disk == null ? null : disk.total(),
           upkeep.certificateEndsAt(),
+          upkeep.certificateOverdueAt(),
           upkeep.backupAt(),
           upkeep.oldestBackupAt());
     }

@@ -50,6 +50,7 @@ final class UpkeepWatch implements Supplier<Upkeep> {
     return new Upkeep(
         config.composition() == Composition.EMBEDDED ? disk() : null,
         certificate == null ? null : certificate.end(),
+        certificate == null ? null : certificate.overdueAt(),
         backups.newest().orElse(null),
         backups.oldest().orElse(null));
   }

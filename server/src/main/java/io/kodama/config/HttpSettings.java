@@ -50,7 +50,10 @@ final class HttpSettings {
               + " it. Port 80 of the name has to lead here.");
   static final Setting<String> ACME_EMAIL =
       SECTION.add(
-          "http.acme-email", "", text(), "Where the certificate's authority writes to you.");
+          "http.acme-email",
+          "",
+          text(),
+          "The contact address of the ACME account. Let's Encrypt does not keep it and sends no expiry notices; other certificate authorities may require it.");
   static final Setting<URI> ACME_DIRECTORY =
       SECTION.add(
           "http.acme-directory",

@@ -6,54 +6,45 @@ import io.kodama.config.HttpConfig;
 import io.kodama.runtime.PeriodicTask;
 import io.kodama.runtime.StartFailure;
 import java.io.IOException;
-import java.io.Reader;
-import java.io.StringWriter;
-import java.io.Writer;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.spec.ECGenParameterSpec;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Base64;
 import java.util.Optional;
-import org.shredzone.acme4j.Account;
-import org.shredzone.acme4j.AccountBuilder;
-import org.shredzone.acme4j.Authorization;
-import org.shredzone.acme4j.Order;
-import org.shredzone.acme4j.Session;
-import org.shredzone.acme4j.Status;
-import org.shredzone.acme4j.challenge.Http01Challenge;
+import org.jspecify.annotations.Nullable;
 import org.shredzone.acme4j.exception.AcmeException;
-import org.shredzone.acme4j.util.KeyPairUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets a certificate from an authority that speaks ACME (RFC 8555), such as Let's Encrypt, and the
- * next one when a third of its life is left. It is written to files, from which {@link
- * CertificateRenewal} takes it like any other.
+ * Obtains and renews a certificate from an ACME certificate authority such as Let's Encrypt. The
+ * certificate is written to files, which {@link CertificateRenewal} loads like any others.
  */
 public final class AcmeCertificate implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(AcmeCertificate.class);
-  private static final Duration PERIOD = Duration.ofHours(6);
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  /** Most checks only read local files. */
+  private static final Duration PERIOD = Duration.ofMinutes(5);
+
+  /** Prevents an order loop if every new certificate is due at once, as with a wrong clock. */
+  private static final Duration MIN_AGE = Duration.ofHours(1);
 
   private final AcmeConfig config;
   private final HttpConfig.Tls files;
   private final InstantSource clock;
   private final ChallengeServer challenges;
-  private final PeriodicTask renewal = new PeriodicTask("acme", PERIOD, this::renewIfItEndsSoon);
+  private final AcmeClient client;
+  private final AcmeBackoff backoff;
+  private final PeriodicTask renewal = new PeriodicTask("acme", PERIOD, this::renewIfDue);
+
+  private @Nullable RenewalSchedule schedule;
+  private Instant issuedAt = Instant.MIN;
 
   /**
-   * @param files where the certificate is to be
-   * @throws StartFailure when nobody can listen on the port where the authority looks
+   * @param files where the certificate is stored
+   * @throws StartFailure if the port for challenges cannot be opened
    */
   public AcmeCertificate(
       AcmeConfig config, HttpConfig.Tls files, int httpsPort, InstantSource clock)
@@ -62,40 +53,65 @@ public final class AcmeCertificate implements AutoCloseable {
     this.files = files;
     this.clock = clock;
     this.challenges = new ChallengeServer(config, httpsPort);
+    this.client = new AcmeClient(config, files.key().resolveSibling("account.pem"), challenges);
+    this.backoff = new AcmeBackoff(files.key().resolveSibling("backoff.properties"), config);
   }
 
   /**
-   * Returns when there is a certificate, which takes some seconds the first time.
+   * Returns when a certificate exists, which takes a few seconds the first time.
    *
-   * @throws StartFailure when there can be none
+   * @throws StartFailure if there is none and the order fails or is not yet allowed
    */
   public void start() throws StartFailure {
-    if (life().isEmpty()) {
-      try {
-        order();
-      } catch (IOException e) {
-        challenges.close();
-        throw new StartFailure(
-            "%s gives no certificate for %s (%s): it must reach http://%s on port %d from outside"
-                .formatted(
-                    config.directory().getHost(),
-                    config.domain(),
-                    StartFailure.root(e),
-                    config.domain(),
-                    config.port()),
-            e);
-      }
+    try {
+      obtainIfMissing();
+    } catch (StartFailure e) {
+      challenges.close();
+      throw e;
     }
     renewal.start();
   }
 
-  /** From when until when the present one is good; empty where there is none that is. */
-  private Optional<ServerCertificate> life() {
+  synchronized void obtainIfMissing() throws StartFailure {
+    if (current().isEmpty()) {
+      Optional<AcmeBackoff.State> waiting = backoff.active(clock.instant());
+      if (waiting.isPresent()) {
+        throw new StartFailure(backoff.explain(waiting.get()));
+      }
+      order(null);
+    }
+  }
+
+  synchronized void renewIfDue() {
+    Instant now = clock.instant();
+    if (now.isBefore(issuedAt.plus(MIN_AGE)) || backoff.active(now).isPresent()) {
+      return;
+    }
+    RenewalSchedule planned =
+        current().filter(found -> found.isFor(config.domain())).map(this::scheduleOf).orElse(null);
+    if (planned == null || planned.isDue(now)) {
+      try {
+        order(planned != null && planned.hasWindow() ? planned.certificate() : null);
+      } catch (StartFailure e) {
+        LOG.error("certificate renewal failed: {}", e.getMessage());
+      }
+    }
+  }
+
+  private RenewalSchedule scheduleOf(ServerCertificate certificate) {
+    if (schedule == null || !schedule.certificate().equals(certificate.chain().getFirst())) {
+      schedule = new RenewalSchedule(client, certificate);
+    }
+    return schedule;
+  }
+
+  /** Returns the stored certificate unless it is missing, unusable or expired. */
+  private Optional<ServerCertificate> current() {
     if (!Files.exists(files.certificate()) || !Files.exists(files.key())) {
       return Optional.empty();
     }
     try {
-      return Optional.of(ServerCertificate.of(CertificateFiles.read(files)))
+      return Optional.of(ServerCertificate.read(files))
           .filter(present -> clock.instant().isBefore(present.end()));
     } catch (ConfigException e) {
       LOG.warn("another certificate is needed: {}", e.getMessage());
@@ -103,119 +119,29 @@ public final class AcmeCertificate implements AutoCloseable {
     }
   }
 
-  private void renewIfItEndsSoon() {
-    Instant now = clock.instant();
-    boolean isFresh =
-        life()
-            .filter(
-                present ->
-                    Duration.between(now, present.end()).toMillis() * 3
-                        > Duration.between(present.begin(), present.end()).toMillis())
-            .isPresent();
-    if (!isFresh) {
-      try {
-        order();
-      } catch (IOException e) {
-        LOG.error(
-            "the certificate could not be renewed, and is tried again in {} hours: {}",
-            PERIOD.toHours(),
-            e.getMessage());
-      }
-    }
-  }
-
-  private void order() throws IOException {
-    LOG.info("asking {} for a certificate of {}", config.directory().getHost(), config.domain());
+  private void order(@Nullable X509Certificate replaced) throws StartFailure {
+    LOG.info(
+        "ordering a certificate for {} from {}", config.domain(), config.directory().getHost());
     try {
-      AccountBuilder builder =
-          new AccountBuilder().agreeToTermsOfService().useKeyPair(accountKey());
-      if (!config.email().isEmpty()) {
-        builder.addEmail(config.email());
+      backoff.starting(clock.instant());
+      try {
+        AcmeClient.Issued issued = client.order(replaced);
+        AcmeFiles.write(files.key(), issued.key());
+        AcmeFiles.write(files.certificate(), issued.certificate());
+      } catch (AcmeException | IOException | RuntimeException e) {
+        throw new StartFailure(backoff.explain(backoff.failed(e, clock.instant())), e);
       }
-      Account account = builder.create(new Session(config.directory()));
-      Order order = account.newOrder().domains(config.domain()).create();
-      for (Authorization wanted : order.getAuthorizations()) {
-        prove(wanted);
-      }
-      order.waitUntilReady(PATIENCE);
-      KeyPair key = newKey();
-      order.execute(key);
-      if (order.waitForCompletion(PATIENCE) != Status.VALID) {
-        throw new IOException("the order is " + order.getStatus() + ": " + order.getError());
-      }
-      StringWriter certificate = new StringWriter();
-      order.getCertificate().writeCertificate(certificate);
-      write(files.key(), pem(key));
-      write(files.certificate(), certificate.toString());
-    } catch (AcmeException e) {
-      throw new IOException(e.getMessage(), e);
+      issuedAt = clock.instant();
+      backoff.succeeded();
+    } catch (IOException e) {
+      throw new StartFailure(
+          "cannot write to %s (%s): check its permissions and free space"
+              .formatted(files.key().getParent(), e),
+          e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
+      throw new StartFailure("the certificate order was interrupted", e);
     }
-  }
-
-  private void prove(Authorization wanted) throws AcmeException, InterruptedException, IOException {
-    if (wanted.getStatus() == Status.VALID) {
-      return;
-    }
-    Http01Challenge challenge =
-        wanted
-            .findChallenge(Http01Challenge.class)
-            .orElseThrow(() -> new IOException("the authority does not look over HTTP"));
-    challenges.answer(challenge.getToken(), challenge.getAuthorization());
-    try {
-      challenge.trigger();
-      if (challenge.waitForCompletion(PATIENCE) != Status.VALID) {
-        throw new IOException(
-            "it could not find us: "
-                + challenge.getError().map(Object::toString).orElse("silence"));
-      }
-    } finally {
-      challenges.forget(challenge.getToken());
-    }
-  }
-
-  /** By which the authority knows us again. */
-  private KeyPair accountKey() throws IOException {
-    Path file = files.key().resolveSibling("account.pem");
-    if (Files.exists(file)) {
-      try (Reader in = Files.newBufferedReader(file)) {
-        return KeyPairUtils.readKeyPair(in);
-      }
-    }
-    KeyPair made = newKey();
-    StringWriter out = new StringWriter();
-    KeyPairUtils.writeKeyPair(made, out);
-    write(file, out.toString());
-    return made;
-  }
-
-  private static KeyPair newKey() {
-    try {
-      KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-      generator.initialize(new ECGenParameterSpec("secp256r1"));
-      return generator.generateKeyPair();
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java runtime has this curve", e);
-    }
-  }
-
-  private static String pem(KeyPair key) {
-    return "-----BEGIN PRIVATE KEY-----\n%s\n-----END PRIVATE KEY-----\n"
-        .formatted(
-            Base64.getMimeEncoder(64, new byte[] {'\n'})
-                .encodeToString(key.getPrivate().getEncoded()));
-  }
-
-  private static void write(Path file, String text) throws IOException {
-    Path folder = Files.createDirectories(file.resolveSibling(""));
-    Path draft = Files.createTempFile(folder, "", ".pem"); // for its owner's eyes alone
-    try (Writer out = Files.newBufferedWriter(draft)) {
-      out.write(text);
-    }
-    Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-------"));
-    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
   @Override

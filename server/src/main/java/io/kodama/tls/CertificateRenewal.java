@@ -61,6 +61,11 @@ public final class CertificateRenewal implements AutoCloseable {
     return certificate.end();
   }
 
+  /** Returns when renewal of the certificate in use becomes overdue. */
+  public synchronized Instant overdueAt() {
+    return certificate.overdueAt();
+  }
+
   /** Begins to look at the files. */
   public void start() {
     thread = Thread.ofVirtual().name("certificate").start(this::run);

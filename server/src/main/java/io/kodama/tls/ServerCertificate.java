@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,8 +24,10 @@ import java.util.Optional;
  */
 public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
 
-  /** Renewal every 60 or 90 days leaves this much when it works. */
-  private static final Duration SOON = Duration.ofDays(30);
+  private static final Duration MAX_NOTICE = Duration.ofDays(30);
+
+  /** The type of a DNS name among the subject alternative names (RFC 5280). */
+  private static final Integer DNS_NAME = 2;
 
   public ServerCertificate {
     chain = List.copyOf(chain);
@@ -92,9 +95,32 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
     return new ConfigException(List.of("%s: %s %s".formatted(setting, file, what)));
   }
 
-  /** From when on it is good. */
-  Instant begin() {
-    return chain.getFirst().getNotBefore().toInstant();
+  Duration lifetime() {
+    return Duration.between(chain.getFirst().getNotBefore().toInstant(), end());
+  }
+
+  /**
+   * Returns when renewal becomes overdue: a quarter of the lifetime, but at most 30 days, before
+   * expiry. ACME clients renew when a third is left, so a working renewal never gets this far.
+   */
+  Instant overdueAt() {
+    Duration quarter = lifetime().dividedBy(4);
+    return end().minus(quarter.compareTo(MAX_NOTICE) < 0 ? quarter : MAX_NOTICE);
+  }
+
+  /** Returns whether the certificate lists exactly this DNS name. */
+  boolean isFor(String domain) {
+    try {
+      Collection<List<?>> names = chain.getFirst().getSubjectAlternativeNames();
+      return names != null
+          && names.stream()
+              .anyMatch(
+                  name ->
+                      DNS_NAME.equals(name.get(0))
+                          && domain.equalsIgnoreCase(String.valueOf(name.get(1))));
+    } catch (CertificateException e) {
+      return false;
+    }
   }
 
   /** The last moment at which clients accept it. */
@@ -115,7 +141,7 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
               + begin
               + ": until then clients refuse it; is the clock right?");
     }
-    return now.plus(SOON).isAfter(end())
+    return now.isAfter(overdueAt())
         ? Optional.of("the certificate ends on " + day + "; renew it")
         : Optional.empty();
   }

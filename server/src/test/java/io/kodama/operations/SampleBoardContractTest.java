@@ -15,7 +15,11 @@ public abstract class SampleBoardContractTest {
 
   private static final Upkeep UPKEEP =
       new Upkeep(
-          new Upkeep.Disk(5, 10), null, Instant.parse("2026-05-01T03:00:00Z"), Instant.EPOCH);
+          new Upkeep.Disk(5, 10),
+          null,
+          Instant.parse("2026-06-01T00:00:00Z"),
+          Instant.parse("2026-05-01T03:00:00Z"),
+          Instant.EPOCH);
 
   protected abstract SampleBoard board();
 

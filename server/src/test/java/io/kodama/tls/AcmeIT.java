@@ -40,11 +40,15 @@ class AcmeIT {
       root=caddy/pki/authorities/local/root.crt
       until curl -sf --cacert $root https://localhost:9443/acme/local/directory >directory; do sleep 0.1; done
       "$(dirname "$1")/keytool" -importcert -noprompt -alias ca -file $root -keystore trusted -storepass changeit 2>/dev/null
-      "$1" -Djavax.net.ssl.trustStore=trusted -Djavax.net.ssl.trustStorePassword=changeit "${@:2}" run --data data --port 443 --http.acme-domain=chat.test \\
-        --http.acme-directory=https://localhost:9443/acme/local/directory >server.log 2>&1 &
-      until curl -sf --cacert $root https://chat.test/health/ready >ready; do
-        kill -0 $! || exit 1
-        sleep 0.2
+      # The second start orders another certificate with the stored account key, as a renewal does.
+      for start in first second; do
+        [ $start = first ] || { kill $!; wait $! || true; mv data/acme/certificate.pem first.pem; }
+        "$1" -Djavax.net.ssl.trustStore=trusted -Djavax.net.ssl.trustStorePassword=changeit "${@:2}" run --data data --port 443 --http.acme-domain=chat.test \\
+          --http.acme-directory=https://localhost:9443/acme/local/directory >>server.log 2>&1 &
+        until curl -sf --cacert $root https://chat.test/health/ready >ready; do
+          kill -0 $! || exit 1
+          sleep 0.2
+        done
       done
       curl -s -o /dev/null -w '%{http_code} %{redirect_url}' http://chat.test/r/1?x=2 >redirect
       kill $!
@@ -81,6 +85,8 @@ class AcmeIT {
 
     assertThat(ended).as(said()).isTrue();
     assertThat(folder.resolve("ready")).as(said()).content().contains("\"status\":\"ready\"");
+    assertThat(folder.resolve("data/acme/certificate.pem")).as(said()).exists();
+    assertThat(folder.resolve("first.pem")).exists();
     assertThat(folder.resolve("redirect")).hasContent("308 https://chat.test/r/1?x=2");
     assertThat(folder.resolve("data/acme/key.pem")).content().startsWith("-----BEGIN PRIVATE KEY");
   }

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is said of a certificate and its key before anything starts. */
 class ServerCertificateTest {
@@ -112,14 +114,27 @@ class ServerCertificateTest {
     assertThat(problem()).contains("cert.pem is damaged");
   }
 
+  @ParameterizedTest
+  @CsvSource({"8, 2", "44, 11", "64, 16", "365, 30"})
+  void shouldWarnOnlyWhenRenewalIsOverdue(int lifetimeDays, int noticeDays) throws Exception {
+    LocalhostCertificate made =
+        LocalhostCertificate.make(folder.resolve("short.p12"), "EC", "+0d", lifetimeDays);
+    write(made.certificate(), made.key());
+    ServerCertificate certificate = ServerCertificate.read(files);
+    Instant overdue = certificate.end().minus(Duration.ofDays(noticeDays));
+
+    assertThat(certificate.warning(overdue.minusSeconds(1))).isEmpty();
+    assertThat(certificate.warning(overdue.plusSeconds(1))).isPresent();
+  }
+
   @Test
-  void shouldWarnOfItsEndThirtyDaysBefore() throws Exception {
+  void shouldWarnBeforeAndAfterItsValidity() throws Exception {
     write(elliptic.certificate(), elliptic.key());
     ServerCertificate certificate = ServerCertificate.read(files);
     Instant end = certificate.end();
 
     assertThat(certificate.warning(end.minus(Duration.ofDays(31)))).isEmpty();
-    assertThat(certificate.warning(end.minus(Duration.ofDays(29))).orElseThrow())
+    assertThat(certificate.warning(end.minus(Duration.ofDays(22))).orElseThrow())
         .startsWith("the certificate ends on ");
     assertThat(certificate.warning(end.plusSeconds(1)).orElseThrow())
         .contains("ended on", "clients refuse it");
