@@ -105,7 +105,7 @@ public final class Mailer implements AutoCloseable {
           giveUp(waiting, letter, reason);
         } else {
           metrics.mailed(Mailed.POSTPONED);
-          LOG.warn("the mail server takes no letter now, trying again later: {}", reason);
+          LOG.warn("cannot send an email, retrying later: {}", reason);
           desk.letters().postpone(waiting, now.plus(PATIENCE.pause(waiting.attempts() - 1)));
         }
       }
@@ -114,7 +114,7 @@ public final class Mailer implements AutoCloseable {
 
   private void giveUp(Waiting waiting, Letter letter, String reason) {
     metrics.mailed(Mailed.REFUSED);
-    LOG.warn("a letter cannot be delivered: {}", reason);
+    LOG.warn("an email cannot be delivered: {}", reason);
     desk.letters().giveUp(waiting, letter.to(), reason, clock.instant());
   }
 

@@ -16,11 +16,14 @@ import java.io.UnsupportedEncodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Base64;
 import java.util.Date;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
+import org.eclipse.angus.mail.smtp.SMTPTransport;
 import org.jspecify.annotations.Nullable;
 
 /** E-mail by SMTP, with a connection for each letter. */
@@ -35,6 +38,9 @@ public final class SmtpCarrier implements Carrier {
 
   /** "Authentication required" is a fault of the settings, not of the email (RFC 4954, 6). */
   private static final int AUTHENTICATION_REQUIRED = 530;
+
+  private static final int CHALLENGE = 334;
+  private static final int AUTHENTICATED = 235;
 
   private static final int MAX_REASON = 500;
 
@@ -77,10 +83,8 @@ public final class SmtpCarrier implements Carrier {
       case TLS -> all.put("mail.smtp.ssl.enable", "true");
       case NONE -> {}
     }
-    all.put("mail.smtp.auth", String.valueOf(!config.username().isEmpty()));
-    if (config.oauth().isPresent()) {
-      all.put("mail.smtp.auth.mechanisms", "XOAUTH2");
-    }
+    all.put(
+        "mail.smtp.auth", String.valueOf(!config.username().isEmpty() && config.oauth().isEmpty()));
     return all;
   }
 
@@ -109,8 +113,9 @@ public final class SmtpCarrier implements Carrier {
   private void connect(Transport transport) throws MessagingException, IOException {
     if (tokens != null) {
       String token = tokens.get();
+      transport.connect();
       try {
-        transport.connect(config.username(), token);
+        authenticate((SMTPTransport) transport, token);
       } catch (AuthenticationFailedException e) {
         tokens.rejected(token);
         throw e;
@@ -119,6 +124,32 @@ public final class SmtpCarrier implements Carrier {
       transport.connect();
     } else {
       transport.connect(config.username(), config.password());
+    }
+  }
+
+  /**
+   * Runs the XOAUTH2 exchange. The library would put the token on the AUTH line, but Microsoft's
+   * tokens exceed SMTP's command length limit and need a line of their own (RFC 4954, section 4).
+   */
+  private void authenticate(SMTPTransport transport, String token) throws MessagingException {
+    String mechanisms = transport.getExtensionParameter("AUTH");
+    if (mechanisms == null || !mechanisms.toUpperCase(Locale.ROOT).contains("XOAUTH2")) {
+      throw new MessagingException(
+          "the SMTP server does not offer XOAUTH2 authentication: check mail.host and mail.port");
+    }
+    int code = transport.simpleCommand("AUTH XOAUTH2");
+    if (code == CHALLENGE) {
+      String response = "user=" + config.username() + "\1auth=Bearer " + token + "\1\1";
+      code =
+          transport.simpleCommand(
+              Base64.getEncoder().encodeToString(response.getBytes(StandardCharsets.UTF_8)));
+    }
+    if (code == CHALLENGE) {
+      code =
+          transport.simpleCommand(""); // An error challenge; the final reply follows an empty line.
+    }
+    if (code != AUTHENTICATED) {
+      throw new AuthenticationFailedException(transport.getLastServerResponse());
     }
   }
 

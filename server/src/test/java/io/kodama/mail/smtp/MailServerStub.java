@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,6 +27,9 @@ final class MailServerStub implements AutoCloseable {
 
   /** The commands it was given; those in TLS with {@code *} before them. */
   final List<String> heard = new CopyOnWriteArrayList<>();
+
+  /** The decoded XOAUTH2 responses, which are accepted only on a line of their own. */
+  final List<String> credentials = new CopyOnWriteArrayList<>();
 
   /** Every line received, including message headers and bodies. */
   final List<String> lines = new CopyOnWriteArrayList<>();
@@ -79,6 +83,15 @@ final class MailServerStub implements AutoCloseable {
         SSLSocket secure = (SSLSocket) tls.getSocketFactory().createSocket(socket, null, true);
         talk(secure, "*");
         return;
+      }
+      if (line.equals("AUTH XOAUTH2")) {
+        say(socket, "334 ");
+        credentials.add(
+            new String(Base64.getDecoder().decode(in.readLine()), StandardCharsets.UTF_8));
+        if (answers.getOrDefault(word, "").startsWith("5")) {
+          say(socket, "334 e30="); // Error details, which the client must acknowledge.
+          in.readLine();
+        }
       }
       inLetter = word.equals("DATA");
       String usual =

@@ -16,7 +16,6 @@ import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SmtpOAuthIT {
 
   private static final Letter EMAIL = new Letter("ann@office.example", "Morino", "Hello", "Hello");
-  private static final String AUTH = "AUTH XOAUTH2 ";
 
   @TempDir private static Path folder;
   private static LocalhostCertificate certificate;
@@ -101,13 +99,6 @@ class SmtpOAuthIT {
     }
   }
 
-  private List<String> credentialsSent() {
-    return smtp.lines.stream()
-        .filter(line -> line.startsWith(AUTH))
-        .map(line -> new String(Base64.getDecoder().decode(line.substring(AUTH.length())), UTF_8))
-        .toList();
-  }
-
   private static String credentials(String token) {
     return "user=chat@kodama.example\1auth=Bearer " + token + "\1\1";
   }
@@ -126,7 +117,7 @@ class SmtpOAuthIT {
     }
 
     assertThat(smtp.heard).startsWith("EHLO", "STARTTLS", "*EHLO", "*AUTH", "*MAIL");
-    assertThat(credentialsSent())
+    assertThat(smtp.credentials)
         .containsExactly(credentials("token-1"), credentials("token-1"), credentials("token-2"));
     assertThat(tokenRequests.getFirst().split("&", -1))
         .containsExactlyInAnyOrder(
@@ -147,7 +138,7 @@ class SmtpOAuthIT {
     now = now.plusSeconds(15);
 
     assertThat(carrier.carry(EMAIL)).isEqualTo(new Outcome.Taken());
-    assertThat(credentialsSent()).last().isEqualTo(credentials("token-2"));
+    assertThat(smtp.credentials).last().isEqualTo(credentials("token-2"));
   }
 
   @Test
