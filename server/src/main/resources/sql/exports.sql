@@ -9,5 +9,8 @@ ORDER BY r.room_id
 -- name: rooms_called
 SELECT room_id FROM rooms WHERE name_key = :name_key OR room_id::text = :name_key ORDER BY room_id
 
+-- name: users_to_export
+SELECT user_id FROM users WHERE NOT former
+
 -- name: accounts_to_export
-SELECT user_id, username, display_name, email, NOT deactivated FROM users WHERE user_id = ANY (:user_ids) ORDER BY user_id
+SELECT user_id, username, display_name, email, NOT deactivated, is_admin, created_at FROM users WHERE user_id = ANY (:user_ids) ORDER BY user_id

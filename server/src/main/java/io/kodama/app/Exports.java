@@ -1,6 +1,5 @@
 package io.kodama.app;
 
-import io.kodama.auth.TeamRules;
 import io.kodama.config.Config;
 import io.kodama.exports.Exporter;
 import io.kodama.exports.Exporter.Kind;
@@ -89,7 +88,6 @@ public final class Exports {
       List<RoomId> rooms,
       Consumer<Exporter.Progress> progress)
       throws IOException {
-    String team = new TeamRules(stores.settings(), config.team(), CLOCK).now().name();
     Exporter.Ports ports =
         new Exporter.Ports(
             stores.exports(),
@@ -97,8 +95,12 @@ public final class Exports {
             stores.messages(),
             stores.changes(),
             stores.emoji(),
+            stores.profiles(),
+            stores.bots(),
+            stores.retention(),
+            config.team().or(stores.settings().read()),
             vault);
-    return new Exporter(ports, progress).write(out, kind, team, rooms);
+    return new Exporter(ports, progress).write(out, kind, scope, rooms);
   }
 
   private static void remove(Path file) throws StartFailure {

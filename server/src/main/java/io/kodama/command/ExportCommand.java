@@ -17,8 +17,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "export",
     description = {
-      "Writes rooms with their people, messages and files into a zip, while people go on.",
-      "For all that a server has, accounts and settings included, there is ./kodama backup."
+      "Exports rooms with their users, messages and files to a zip, also while the server runs.",
+      "Passwords and other credentials are not exported; use the backup command for a full copy."
     },
     sortOptions = false)
 final class ExportCommand extends OnInstallation {
@@ -31,8 +31,8 @@ final class ExportCommand extends OnInstallation {
       order = 1,
       paramLabel = "kodama|mattermost|html",
       description = {
-        "kodama: for ./kodama import on another server, where rooms, places and threads are the same.",
-        "mattermost: its bulk format, which others read too. html: pages to read without a server.",
+        "kodama: for the import command of another Kodama server.",
+        "mattermost: Mattermost's bulk import format. html: pages to read without a server.",
         "Default: ${DEFAULT-VALUE}"
       })
   private Exporter.Kind kind = Exporter.Kind.KODAMA;
@@ -48,12 +48,13 @@ final class ExportCommand extends OnInstallation {
       names = "--person",
       order = 1,
       paramLabel = "NAME",
-      description = "Only what this user can see.")
+      description = "Only what this user can see: their rooms, without email addresses.")
   private @Nullable String person;
 
   @Override
   int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
     Exporter.Sum sum = Exports.run(installation, config, file, kind, rooms, person, this::tell);
+    sum.omitted().forEach(out::println);
     out.printf("%s has %,d rooms with %,d messages%n", file, sum.rooms(), sum.messages());
     return 0;
   }

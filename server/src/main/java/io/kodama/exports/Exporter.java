@@ -1,19 +1,23 @@
 package io.kodama.exports;
 
+import io.kodama.config.TeamChoices;
+import io.kodama.config.TeamConfig;
 import io.kodama.files.FileVault;
 import io.kodama.message.Message;
 import io.kodama.message.Reaction;
 import io.kodama.message.Room;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
+import io.kodama.store.BotStore;
 import io.kodama.store.ChangeStore;
 import io.kodama.store.EmojiStore;
 import io.kodama.store.EmojiStore.Emoji;
-import io.kodama.store.EmojiStore.Picture;
 import io.kodama.store.ExportStore;
 import io.kodama.store.MessagePage;
 import io.kodama.store.MessageStore;
 import io.kodama.store.PageRange;
+import io.kodama.store.ProfileStore;
+import io.kodama.store.RetentionStore;
 import io.kodama.store.RoomHead;
 import io.kodama.store.RoomStore;
 import io.kodama.store.RoomStore.Member;
@@ -21,6 +25,7 @@ import io.kodama.store.Selection;
 import io.kodama.store.Slice;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -29,6 +34,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Writes rooms for other places, while people use them. One thread; a few pages are in memory. */
@@ -39,13 +45,21 @@ public final class Exporter {
   /** After so many messages it says how far it is. */
   private static final int WORD = 5_000;
 
-  /** What it reads. */
+  /**
+   * What it reads.
+   *
+   * @param settings the team settings that are chosen in the configuration or by administrators
+   */
   public record Ports(
       ExportStore exports,
       RoomStore rooms,
       MessageStore messages,
       ChangeStore changes,
       EmojiStore emoji,
+      ProfileStore profiles,
+      BotStore bots,
+      RetentionStore retention,
+      TeamChoices settings,
       @Nullable FileVault vault) {}
 
   /** What an export is for. */
@@ -77,8 +91,12 @@ public final class Exporter {
     }
   }
 
-  /** How much was written. */
-  public record Sum(int rooms, long messages) {}
+  /**
+   * How much was written.
+   *
+   * @param omitted lines that count and name what the export cannot contain
+   */
+  public record Sum(int rooms, long messages, List<String> omitted) {}
 
   private final Ports ports;
   private final Consumer<Progress> progress;
@@ -89,19 +107,23 @@ public final class Exporter {
     this.progress = progress;
   }
 
-  /**
-   * @param team what the server is called
-   */
-  public Sum write(OutputStream out, Kind kind, String team, List<RoomId> rooms)
+  /** Writes a zip and closes the stream. After a failure the stream holds no valid zip. */
+  public Sum write(OutputStream out, Kind kind, Scope scope, List<RoomId> rooms)
       throws IOException {
-    People people = new People(ports.exports());
-    try (Parcel parcel = new Parcel(out, ports.vault(), kind == Kind.HTML ? "files/" : "data/");
+    String team = TeamConfig.DEFAULT.with(ports.settings()).name();
+    String folder = kind == Kind.HTML ? "files/" : MattermostFormat.DATA;
+    People people = new People(ports.exports(), scope);
+    Omissions omissions = new Omissions();
+    try (Parcel parcel = new Parcel(out, ports.vault(), ports.emoji(), folder, omissions);
         Format format =
             switch (kind) {
-              case KODAMA -> new KodamaFormat(parcel, people);
-              case MATTERMOST -> new MattermostFormat(parcel, people, team);
+              case KODAMA -> new KodamaFormat(parcel, people, ports, scope);
+              case MATTERMOST -> new MattermostFormat(parcel, people, team, omissions);
               case HTML -> new HtmlFormat(parcel, people, team);
             }) {
+      if (scope == Scope.SERVER && kind != Kind.HTML) {
+        people.learn(ports.exports().users());
+      }
       done = new Progress(0, rooms.size(), 0);
       for (RoomId id : rooms) {
         Optional<Room> room = ports.rooms().find(id);
@@ -112,13 +134,13 @@ public final class Exporter {
         }
       }
       for (Emoji emoji : ports.emoji().all()) {
-        Optional<Picture> picture = ports.emoji().picture(emoji.pictureId());
-        if (picture.isPresent()) {
-          format.emoji(emoji.name(), picture.get());
-        }
+        format.emoji(emoji);
       }
       format.finish();
-      return new Sum(done.rooms(), done.messages());
+      parcel.finish();
+      return new Sum(done.rooms(), done.messages(), omissions.lines());
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
     }
   }
 
@@ -157,16 +179,16 @@ public final class Exporter {
     return new Format.Told(message, reactions(message), withAnswers ? answers(message) : List.of());
   }
 
-  private List<Format.Told> answers(Message message) {
-    List<Format.Told> answers = new ArrayList<>();
-    if (message.revision().replies() != null) {
-      for (Message answer : each(message.roomId(), new Selection.InThread(message.seq()))) {
-        if (answer.seq() != message.seq() && !answer.isDeleted()) {
-          answers.add(told(answer, false));
-        }
-      }
+  private Iterable<Format.Told> answers(Message message) {
+    if (message.revision().replies() == null) {
+      return List.of();
     }
-    return answers;
+    Iterable<Message> thread = each(message.roomId(), new Selection.InThread(message.seq()));
+    return () ->
+        StreamSupport.stream(thread.spliterator(), false)
+            .filter(answer -> answer.seq() != message.seq() && !answer.isDeleted())
+            .map(answer -> told(answer, false))
+            .iterator();
   }
 
   private Map<String, List<UserId>> reactions(Message message) {

@@ -1,10 +1,9 @@
 package io.kodama.exports;
 
-import io.kodama.message.EmojiName;
 import io.kodama.message.Message;
 import io.kodama.message.Room;
 import io.kodama.message.UserId;
-import io.kodama.store.EmojiStore.Picture;
+import io.kodama.store.EmojiStore.Emoji;
 import io.kodama.store.RoomStore.Member;
 import java.io.IOException;
 import java.util.List;
@@ -24,7 +23,7 @@ interface Format extends AutoCloseable {
   void message(Told message) throws IOException;
 
   /** One of the team's own emoji, after the rooms. */
-  default void emoji(EmojiName name, Picture picture) throws IOException {}
+  default void emoji(Emoji emoji) throws IOException {}
 
   /** After the last. */
   void finish() throws IOException;
@@ -37,7 +36,8 @@ interface Format extends AutoCloseable {
    * A message with what belongs to it.
    *
    * @param reactions who gave each
-   * @param answers in its thread, where they are nested
+   * @param answers in its thread, where they are nested; read from the store while they are
+   *     iterated
    */
-  record Told(Message message, Map<String, List<UserId>> reactions, List<Told> answers) {}
+  record Told(Message message, Map<String, List<UserId>> reactions, Iterable<Told> answers) {}
 }

@@ -1,7 +1,10 @@
 package io.kodama.exports;
 
+import static io.kodama.exports.SafeMarkdown.escaped;
+
 import io.kodama.message.Attachment;
 import io.kodama.message.Message;
+import io.kodama.message.MessageText;
 import io.kodama.message.Room;
 import io.kodama.message.UserId;
 import io.kodama.store.RoomStore.Member;
@@ -15,11 +18,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.commonmark.Extension;
-import org.commonmark.ext.gfm.strikethrough.StrikethroughExtension;
-import org.commonmark.ext.gfm.tables.TablesExtension;
-import org.commonmark.parser.Parser;
-import org.commonmark.renderer.html.HtmlRenderer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +28,8 @@ final class HtmlFormat implements Format {
 
   private static final int MOST_ON_A_PAGE = 2_000;
 
-  private static final List<Extension> EXTENSIONS =
-      List.of(StrikethroughExtension.create(), TablesExtension.create());
+  /** A page also ends when it has this many characters, even within a thread. */
+  private static final int MAX_PAGE_LENGTH = 2 << 20;
 
   private static final String HEAD =
       """
@@ -46,19 +44,12 @@ final class HtmlFormat implements Format {
       article { margin: 1.1rem 0 } article article { margin: .6rem 0 .6rem 1.5rem }
       h1 { font-size: 1.4rem } h2 { font-size: 1rem; margin: 0 } time { font-weight: normal; opacity: .65; font-size: .85rem }
       p { margin: .2rem 0 } img, video { max-width: 100%%; max-height: 24rem; display: block }
-      pre { overflow-x: auto; padding: .6rem; border: 1px solid #8886 } nav a { margin-right: 1rem }
+      pre { white-space: pre-wrap; overflow-wrap: anywhere; padding: .6rem; border: 1px solid #8886 } nav a { margin-right: 1rem }
       </style>
       <h1>%s</h1>
       """;
 
-  private final Parser parser = Parser.builder().extensions(EXTENSIONS).build();
-  private final HtmlRenderer renderer =
-      HtmlRenderer.builder()
-          .extensions(EXTENSIONS)
-          .escapeHtml(true)
-          .sanitizeUrls(true)
-          .softbreak("<br>\n")
-          .build();
+  private final SafeMarkdown markdown = new SafeMarkdown();
   private final DateTimeFormatter time =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm").withZone(ZoneId.systemDefault());
 
@@ -99,7 +90,7 @@ final class HtmlFormat implements Format {
 
   @Override
   public void message(Told told) throws IOException {
-    if (onPage >= MOST_ON_A_PAGE) {
+    if (onPage >= MOST_ON_A_PAGE || page.length() >= MAX_PAGE_LENGTH) {
       turn(true);
     }
     onPage++;
@@ -112,9 +103,14 @@ final class HtmlFormat implements Format {
     page.append("<article id=\"m").append(message.seq()).append("\">\n<h2><bdi>");
     page.append(escaped(people.of(message.userId()).displayName())).append("</bdi> ");
     page.append(moment(message.timestamp())).append("</h2>\n");
-    if (!message.messageType().equals(Message.FILE_TYPE)) {
-      page.append(renderer.render(parser.parse(message.content())));
-    }
+    page.append(
+        switch (message.messageType()) {
+          case Message.FILE_TYPE -> "";
+          case MessageText.DEFAULT_TYPE ->
+              markdown.render(
+                  message.content(), "message " + message.seq() + " in room " + message.roomId());
+          default -> SafeMarkdown.preformatted(message.content());
+        });
     for (Attachment file : message.files()) {
       page.append(file(file));
     }
@@ -129,6 +125,11 @@ final class HtmlFormat implements Format {
                     .append(users.size())
                     .append("</span> "));
     for (Told answer : told.answers()) {
+      if (page.length() >= MAX_PAGE_LENGTH) {
+        page.append("</article>\n");
+        turn(true);
+        page.append("<article>\n");
+      }
       article(answer);
     }
     page.append("</article>\n");
@@ -164,13 +165,6 @@ final class HtmlFormat implements Format {
     return Arrays.stream(path.split("/"))
         .map(part -> URLEncoder.encode(part, StandardCharsets.UTF_8).replace("+", "%20"))
         .collect(Collectors.joining("/", "../", ""));
-  }
-
-  private static String escaped(String text) {
-    return text.replace("&", "&amp;")
-        .replace("<", "&lt;")
-        .replace(">", "&gt;")
-        .replace("\"", "&quot;");
   }
 
   private String fileOf(int page) {

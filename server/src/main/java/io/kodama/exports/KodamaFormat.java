@@ -1,30 +1,71 @@
 package io.kodama.exports;
 
+import io.kodama.config.TeamChoices;
+import io.kodama.exports.Exporter.Scope;
 import io.kodama.message.Attachment;
-import io.kodama.message.EmojiName;
+import io.kodama.message.Button;
+import io.kodama.message.EventsFrom;
+import io.kodama.message.Mention;
 import io.kodama.message.Message;
 import io.kodama.message.Room;
-import io.kodama.store.EmojiStore.Picture;
-import io.kodama.store.ExportStore.Account;
+import io.kodama.store.EmojiStore.Emoji;
 import io.kodama.store.RoomStore.Member;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A line for each room, message and person, with all that they are. */
 final class KodamaFormat implements Format {
 
   private final Parcel parcel;
   private final People people;
-  private final Lines lines = new Lines();
+  private final Exporter.Ports ports;
+  private final Scope scope;
+  private final Lines lines;
 
-  KodamaFormat(Parcel parcel, People people) throws IOException {
+  KodamaFormat(Parcel parcel, People people, Exporter.Ports ports, Scope scope) throws IOException {
     this.parcel = parcel;
     this.people = people;
-    lines.add("kodama", Map.of("version", 1));
+    this.ports = ports;
+    this.scope = scope;
+    lines = new Lines(parcel.begin("kodama.jsonl"));
+    Map<String, Object> header = new LinkedHashMap<>();
+    header.put("version", 1);
+    if (scope == Scope.SERVER) {
+      header.put("settings", settings(ports.settings()));
+    }
+    lines.add("kodama", header);
+  }
+
+  /** Uses the field names of the settings API. */
+  private static Map<String, Object> settings(TeamChoices chosen) {
+    Map<String, Object> all = new LinkedHashMap<>();
+    chosen.name().ifPresent(value -> all.put("name", value));
+    chosen.registration().ifPresent(value -> all.put("registration", word(value)));
+    chosen.invites().ifPresent(value -> all.put("invites", word(value)));
+    chosen.emoji().ifPresent(value -> all.put("emoji", word(value)));
+    chosen.editWindow().ifPresent(value -> all.put("edit_window_s", value.toSeconds()));
+    chosen.maxFileSize().ifPresent(value -> all.put("max_file_size", value));
+    chosen.retentionDays().ifPresent(value -> all.put("retention_days", value));
+    chosen.roomRetention().ifPresent(value -> all.put("room_retention", word(value)));
+    chosen.emailDomains().ifPresent(value -> all.put("email_domains", value));
+    chosen.fileQuota().ifPresent(value -> all.put("file_quota", value));
+    chosen.fileQuotaPerPerson().ifPresent(value -> all.put("file_quota_per_person", value));
+    return all;
+  }
+
+  private static String word(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns 0 for null. */
+  static long millis(@Nullable Instant time) {
+    return time == null ? 0 : time.toEpochMilli();
   }
 
   @Override
@@ -36,9 +77,15 @@ final class KodamaFormat implements Format {
   public void room(Room room, List<Member> members) throws IOException {
     Map<String, Object> line = new LinkedHashMap<>();
     line.put("id", room.roomId().toString());
-    line.put("room_type", room.type().name().toLowerCase(Locale.ROOT));
+    line.put("room_type", word(room.type()));
     line.put("name", room.name());
     line.put("archived", room.archived());
+    line.put("created", millis(room.createdAt()));
+    ports.retention().ruleOf(room.roomId()).ifPresent(days -> line.put("retention_days", days));
+    EventsFrom publishers = ports.rooms().publishers(List.of(room.roomId())).get(room.roomId());
+    if (publishers != null) {
+      line.put("events_from", word(publishers));
+    }
     line.put(
         "members",
         members.stream()
@@ -48,7 +95,9 @@ final class KodamaFormat implements Format {
                         "id",
                         member.userId().toString(),
                         "role",
-                        member.role().name().toLowerCase(Locale.ROOT)))
+                        word(member.role()),
+                        "joined",
+                        millis(member.joinedAt())))
             .toList());
     lines.add("room", line);
   }
@@ -67,9 +116,13 @@ final class KodamaFormat implements Format {
     line.put("thread", message.placement().threadSeq());
     line.put("in_room", message.placement().inRoom());
     line.put("quote", message.placement().quoteSeq());
-    var edited = message.revision().editedAt();
-    line.put("edited", edited == null ? 0 : edited.toEpochMilli());
+    line.put("quiet", message.placement().quiet());
+    line.put("edited", millis(message.revision().editedAt()));
     line.put("pinned", message.revision().pinnedAt() != null);
+    line.put("pinned_at", millis(message.revision().pinnedAt()));
+    line.put("mentions", message.mentions().stream().map(this::mention).toList());
+    line.put("buttons", message.buttons().stream().map(KodamaFormat::button).toList());
+    told.reactions().values().forEach(people::learn);
     List<Map<String, Object>> reactions = new ArrayList<>();
     told.reactions()
         .forEach(
@@ -89,27 +142,41 @@ final class KodamaFormat implements Format {
     lines.add("message", line);
   }
 
+  /** A mention of everyone has no user. */
+  private Map<String, Object> mention(Mention mention) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("from", mention.from());
+    fields.put("to", mention.to());
+    if (mention.userId() != null) {
+      fields.put("user", people.of(mention.userId()).userId().toString());
+    }
+    return fields;
+  }
+
+  private static Map<String, Object> button(Button button) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("id", button.id());
+    fields.put("label", button.label());
+    if (button.style() != null) {
+      fields.put("style", word(button.style()));
+    }
+    return fields;
+  }
+
   @Override
-  public void emoji(EmojiName name, Picture picture) throws IOException {
-    lines.add("emoji", Map.of("name", name.text(), "path", parcel.emoji(name, picture)));
+  public void emoji(Emoji emoji) throws IOException {
+    Map<String, Object> line = new LinkedHashMap<>();
+    line.put("name", emoji.name().text());
+    line.put("path", parcel.emoji(emoji).orElse(""));
+    if (scope != Scope.MEMBER) {
+      line.put("added_by", emoji.addedBy().toString());
+    }
+    lines.add("emoji", line);
   }
 
   @Override
   public void finish() throws IOException {
-    for (Account account : people.all()) {
-      Map<String, Object> line = new LinkedHashMap<>();
-      line.put("id", account.userId().toString());
-      line.put("username", account.username());
-      line.put("name", account.displayName());
-      line.put("email", account.email());
-      line.put("active", account.active());
-      lines.add("person", line);
-    }
-    parcel.add("kodama.jsonl", lines.finished());
-  }
-
-  @Override
-  public void close() throws IOException {
-    lines.close();
+    new KodamaPeople(parcel, ports, scope).write(people.all(), lines);
+    lines.flush();
   }
 }

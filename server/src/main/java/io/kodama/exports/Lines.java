@@ -1,58 +1,42 @@
 package io.kodama.exports;
 
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kodama.runtime.ScratchFile;
-import java.io.BufferedWriter;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.OutputStreamWriter;
-import java.io.Writer;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
+import java.io.OutputStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** JSON, a value in each line, which waits in a file until the zip has room for it. One thread. */
-final class Lines implements AutoCloseable {
+/** Writes JSON Lines to a stream that it does not close. Not thread-safe. */
+final class Lines {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON =
+      JsonMapper.builder()
+          .disable(StreamWriteFeature.AUTO_CLOSE_TARGET, StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
+          .disable(SerializationFeature.WRAP_EXCEPTIONS)
+          .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
+          .build();
 
-  private final FileChannel file = ScratchFile.open();
-  private final Writer out =
-      new BufferedWriter(
-          new OutputStreamWriter(Channels.newOutputStream(file), StandardCharsets.UTF_8));
+  private final OutputStream out;
 
-  Lines() throws IOException {}
+  Lines(OutputStream out) {
+    this.out = new BufferedOutputStream(out);
+  }
 
-  /** A line of a kind, with a value under the name of that kind. */
-  void add(String type, Map<String, ?> value) throws IOException {
+  /** Writes {@code {"type": type, type: value}}. An {@link Iterable} in the value is streamed. */
+  void add(String type, Object value) throws IOException {
     Map<String, Object> line = new LinkedHashMap<>();
     line.put("type", type);
     line.put(type, value);
-    out.write(JSON.writeValueAsString(line));
+    JSON.writeValue(out, line);
     out.write('\n');
   }
 
-  /** How Mattermost's files begin. */
-  void addVersion() throws IOException {
-    out.write("{\"type\":\"version\",\"version\":1}\n");
-  }
-
-  /** Takes over what was written elsewhere. */
-  void addAll(Lines others) throws IOException {
-    new InputStreamReader(others.finished(), StandardCharsets.UTF_8).transferTo(out);
-  }
-
-  /** All of it, from the beginning. Once; nothing is added any more. */
-  InputStream finished() throws IOException {
+  void flush() throws IOException {
     out.flush();
-    return Channels.newInputStream(file.position(0));
-  }
-
-  @Override
-  public void close() throws IOException {
-    file.close();
   }
 }

@@ -1,25 +1,31 @@
 package io.kodama.exports;
 
+import io.kodama.exports.Omissions.Reason;
 import io.kodama.message.Attachment;
-import io.kodama.message.EmojiName;
+import io.kodama.message.Mention;
 import io.kodama.message.Message;
+import io.kodama.message.Role;
 import io.kodama.message.Room;
 import io.kodama.message.RoomType;
 import io.kodama.message.UserId;
-import io.kodama.slack.EmojiNames;
-import io.kodama.store.EmojiStore.Picture;
+import io.kodama.runtime.ScratchFile;
+import io.kodama.store.EmojiStore.Emoji;
 import io.kodama.store.ExportStore.Account;
 import io.kodama.store.RoomStore.Member;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.stream.StreamSupport;
 
 /**
  * Mattermost's bulk format: what is referred to comes before. A name that cannot be one there
@@ -27,23 +33,35 @@ import java.util.regex.Pattern;
  */
 final class MattermostFormat implements Format {
 
+  /** The directory of attachments. Mattermost puts it in front of every path in the manifest. */
+  static final String DATA = "data/";
+
   private static final String TEAM = "kodama";
-  private static final Pattern USERNAME = Pattern.compile("[a-z][a-z0-9._-]{2,21}");
-  private static final Pattern EMOJI = Pattern.compile("[a-z0-9_+-]+");
   private static final int LONGEST_NAME = 64;
+
+  /** In code points. */
+  private static final int LONGEST_POST = 16_383;
 
   private final Parcel parcel;
   private final People people;
   private final String team;
-  private final Lines channels = new Lines();
-  private final Lines posts = new Lines();
-  private final Map<UserId, Set<String>> channelsOf = new HashMap<>();
+  private final Omissions omissions;
+  private final List<Map<String, Object>> channels = new ArrayList<>();
+  private final Map<UserId, Map<String, Role>> channelsOf = new HashMap<>();
+  private final Set<String> emails = new HashSet<>();
+
+  /** Posts wait here until all their authors are known. */
+  private final FileChannel scratch = ScratchFile.open();
+
+  private final Lines posts = new Lines(Channels.newOutputStream(scratch));
   private Map<String, Object> place = Map.of();
 
-  MattermostFormat(Parcel parcel, People people, String team) throws IOException {
+  MattermostFormat(Parcel parcel, People people, String team, Omissions omissions)
+      throws IOException {
     this.parcel = parcel;
     this.people = people;
     this.team = team;
+    this.omissions = omissions;
   }
 
   @Override
@@ -52,8 +70,7 @@ final class MattermostFormat implements Format {
   }
 
   private String username(UserId user) {
-    String own = people.of(user).username().toLowerCase(Locale.ROOT);
-    return USERNAME.matcher(own).matches() ? own : "user-" + Long.toString(user.value(), 36);
+    return MattermostNames.username(people.of(user));
   }
 
   @Override
@@ -73,123 +90,167 @@ final class MattermostFormat implements Format {
     Map<String, Object> line = new LinkedHashMap<>();
     line.put("team", TEAM);
     line.put("name", name);
-    line.put("display_name", cut(shown.isBlank() ? name : shown));
+    line.put("display_name", cut(shown.isBlank() ? name : shown, LONGEST_NAME));
     line.put("type", room.type() == RoomType.CHANNEL ? "O" : "P");
     if (room.archived()) {
       line.put("deleted_at", room.createdAt().toEpochMilli());
     }
-    channels.add("channel", line);
+    channels.add(line);
     for (Member member : members) {
-      channelsOf.computeIfAbsent(member.userId(), any -> new LinkedHashSet<>()).add(name);
+      channelsOf
+          .computeIfAbsent(member.userId(), any -> new LinkedHashMap<>())
+          .put(name, member.role());
     }
   }
 
-  private static String cut(String text) {
-    return text.codePointCount(0, text.length()) <= LONGEST_NAME
+  private static String cut(String text, int longest) {
+    return text.codePointCount(0, text.length()) <= longest
         ? text
-        : text.substring(0, text.offsetByCodePoints(0, LONGEST_NAME));
+        : text.substring(0, text.offsetByCodePoints(0, longest));
   }
 
   @Override
   public void message(Told told) throws IOException {
     Map<String, Object> post = new LinkedHashMap<>(place);
     post.putAll(post(told));
-    List<Map<String, Object>> replies = new ArrayList<>();
-    for (Told answer : told.answers()) {
-      replies.add(post(answer));
-    }
+    Iterable<Map<String, Object>> replies =
+        () -> StreamSupport.stream(told.answers().spliterator(), false).map(this::post).iterator();
     post.put("replies", replies);
     posts.add(place.containsKey("team") ? "post" : "direct_post", post);
   }
 
-  private Map<String, Object> post(Told told) throws IOException {
+  private Map<String, Object> post(Told told) {
     Message message = told.message();
     Map<String, Object> post = new LinkedHashMap<>();
     post.put("user", username(message.userId()));
-    post.put("message", message.messageType().equals(Message.FILE_TYPE) ? "" : message.content());
+    post.put("message", message.messageType().equals(Message.FILE_TYPE) ? "" : text(message));
     post.put("create_at", message.timestamp().toEpochMilli());
-    var edited = message.revision().editedAt();
-    post.put("edit_at", edited == null ? 0 : edited.toEpochMilli());
+    post.put("edit_at", KodamaFormat.millis(message.revision().editedAt()));
     post.put("is_pinned", message.revision().pinnedAt() != null);
-    List<Map<String, Object>> reactions = new ArrayList<>();
-    told.reactions()
-        .forEach(
-            (reaction, users) ->
-                EmojiNames.name(reaction)
-                    .ifPresent(
-                        name ->
-                            users.forEach(
-                                user ->
-                                    reactions.add(
-                                        Map.of(
-                                            "user",
-                                            username(user),
-                                            "emoji_name",
-                                            name,
-                                            "create_at",
-                                            message.timestamp().toEpochMilli())))));
-    post.put("reactions", reactions);
+    post.put("reactions", reactions(told));
     List<Map<String, Object>> files = new ArrayList<>();
-    for (Attachment file : message.files()) {
-      parcel.file(file).ifPresent(path -> files.add(Map.of("path", path)));
+    try {
+      for (Attachment file : message.files()) {
+        parcel.file(file).ifPresent(path -> files.add(Map.of("path", relative(path))));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
     post.put("attachments", files);
     return post;
   }
 
-  /** A name that cannot be one there would end the import. */
+  private static String relative(String path) {
+    return path.substring(DATA.length());
+  }
+
+  /** Returns the text with each mention spelled as the user's name in Mattermost. */
+  private String text(Message message) {
+    String content = message.content();
+    int[] points = content.codePoints().toArray();
+    StringBuilder text = new StringBuilder();
+    int from = 0;
+    for (Mention mention : message.mentions()) {
+      UserId user = mention.userId();
+      if (user != null && mention.from() >= from && mention.to() <= points.length) {
+        text.append(new String(points, from, mention.from() - from));
+        text.append('@').append(username(user));
+        from = mention.to();
+      }
+    }
+    String whole = text.append(new String(points, from, points.length - from)).toString();
+    String kept = cut(whole, LONGEST_POST);
+    if (kept.length() < whole.length()) {
+      omissions.add(Reason.TRUNCATED, "message " + message.seq() + " in room " + message.roomId());
+    }
+    return kept;
+  }
+
+  private List<Map<String, Object>> reactions(Told told) {
+    long time = told.message().timestamp().toEpochMilli();
+    List<Map<String, Object>> reactions = new ArrayList<>();
+    for (Map.Entry<String, List<UserId>> reaction : told.reactions().entrySet()) {
+      String name = MattermostNames.reaction(reaction.getKey()).orElse(null);
+      for (UserId user : reaction.getValue()) {
+        if (name == null) {
+          omissions.add(Reason.REACTION, reaction.getKey());
+        } else {
+          reactions.add(Map.of("user", username(user), "emoji_name", name, "create_at", time));
+        }
+      }
+    }
+    return reactions;
+  }
+
   @Override
-  public void emoji(EmojiName name, Picture picture) throws IOException {
-    if (EMOJI.matcher(name.text()).matches() && EmojiNames.emoji(name.text()).isEmpty()) {
-      posts.add("emoji", Map.of("name", name.text(), "image", parcel.emoji(name, picture)));
+  public void emoji(Emoji emoji) throws IOException {
+    String name = emoji.name().text();
+    if (!MattermostNames.isCustomEmoji(name)) {
+      omissions.add(Reason.EMOJI, name);
+      return;
+    }
+    Optional<String> path = parcel.emoji(emoji);
+    if (path.isPresent()) {
+      posts.add("emoji", Map.of("name", name, "image", relative(path.get())));
     }
   }
 
   @Override
   public void finish() throws IOException {
-    try (Lines all = new Lines()) {
-      all.addVersion();
-      all.add("team", Map.of("name", TEAM, "display_name", cut(team), "type", "I"));
-      all.addAll(channels);
-      for (Account account : people.all()) {
-        all.add("user", user(account));
-      }
-      all.addAll(posts);
-      parcel.add("import.jsonl", all.finished());
+    OutputStream manifest = parcel.begin("import.jsonl");
+    Lines head = new Lines(manifest);
+    head.add("version", 1);
+    head.add("team", Map.of("name", TEAM, "display_name", cut(team, LONGEST_NAME), "type", "I"));
+    for (Map<String, Object> channel : channels) {
+      head.add("channel", channel);
     }
+    for (Account account : people.all()) {
+      head.add("user", user(account));
+    }
+    head.flush();
+    posts.flush();
+    Channels.newInputStream(scratch.position(0)).transferTo(manifest);
   }
 
   @Override
   public void close() throws IOException {
-    channels.close();
-    posts.close();
+    scratch.close();
   }
 
   private Map<String, Object> user(Account account) {
     String username = username(account.userId());
+    if (!account.username().isEmpty() && !account.username().equalsIgnoreCase(username)) {
+      omissions.add(Reason.USERNAME, account.username() + " is now " + username);
+    }
+    List<Map<String, String>> memberships = new ArrayList<>();
+    channelsOf
+        .getOrDefault(account.userId(), Map.of())
+        .forEach(
+            (name, role) -> {
+              String roles = role == Role.MEMBER ? "channel_user" : "channel_user channel_admin";
+              memberships.add(Map.of("name", name, "roles", roles));
+            });
     Map<String, Object> user = new LinkedHashMap<>();
     user.put("username", username);
-    // There everybody has one.
-    user.put("email", account.email() == null ? username + "@kodama.invalid" : account.email());
+    user.put("email", email(account, username));
     user.put("nickname", account.displayName());
     user.put("first_name", "");
     user.put("last_name", "");
     user.put("roles", "system_user");
-    user.put(
-        "teams",
-        List.of(
-            Map.of(
-                "name",
-                TEAM,
-                "roles",
-                "team_user",
-                "channels",
-                channelsOf.getOrDefault(account.userId(), Set.of()).stream()
-                    .map(name -> Map.of("name", name, "roles", "channel_user"))
-                    .toList())));
+    user.put("teams", List.of(Map.of("name", TEAM, "roles", "team_user", "channels", memberships)));
     if (!account.active()) {
       user.put("delete_at", 1);
     }
     return user;
+  }
+
+  /** Mattermost requires a valid, unique address for every user. */
+  private String email(Account account, String username) {
+    Optional<String> own =
+        Optional.ofNullable(account.email()).flatMap(MattermostNames::email).filter(emails::add);
+    if (own.isEmpty() && account.email() != null) {
+      omissions.add(Reason.EMAIL, username);
+    }
+    return own.orElse("user-" + Long.toString(account.userId().value(), 36) + "@kodama.invalid");
   }
 }

@@ -3,7 +3,8 @@ package io.kodama.exports;
 import io.kodama.files.FileVault;
 import io.kodama.files.Source;
 import io.kodama.message.Attachment;
-import io.kodama.message.EmojiName;
+import io.kodama.store.EmojiStore;
+import io.kodama.store.EmojiStore.Emoji;
 import io.kodama.store.EmojiStore.Picture;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -11,68 +12,134 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** The zip that an export is, with the files that people sent. One thread. */
+/**
+ * The zip file of an export. Attachments and images are written last, because Mattermost takes the
+ * first {@code .jsonl} entry for the manifest. Not thread-safe.
+ */
 final class Parcel implements AutoCloseable {
 
-  private final ZipOutputStream zip;
+  /** Lists what the export omits. Only present if it omits something. */
+  static final String REPORT = "omitted.txt";
+
+  /** Opens the content of an entry. Returns empty if the content no longer exists. */
+  interface Content {
+    Optional<InputStream> open() throws IOException;
+  }
+
+  private final Zip zip;
   private final @Nullable FileVault vault;
+  private final EmojiStore emoji;
   private final String folder;
+  private final Omissions omissions;
+  private final Map<String, Content> pending = new LinkedHashMap<>();
 
   /**
-   * @param vault null where there are no files
-   * @param folder for those that people sent
+   * @param vault null if the server stores no files
+   * @param folder the directory for attachments and images, ending in a slash
    */
-  Parcel(OutputStream out, @Nullable FileVault vault, String folder) {
-    this.zip = new ZipOutputStream(new BufferedOutputStream(out), StandardCharsets.UTF_8);
+  Parcel(
+      OutputStream out,
+      @Nullable FileVault vault,
+      EmojiStore emoji,
+      String folder,
+      Omissions omissions) {
+    this.zip = new Zip(new BufferedOutputStream(out));
     this.vault = vault;
+    this.emoji = emoji;
     this.folder = folder;
+    this.omissions = omissions;
+  }
+
+  /** Starts an entry. The stream is valid until the next entry starts, and must not be closed. */
+  OutputStream begin(String name) throws IOException {
+    zip.putNextEntry(new ZipEntry(name));
+    return zip;
   }
 
   void add(String name, String text) throws IOException {
-    zip.putNextEntry(new ZipEntry(name));
-    zip.write(text.getBytes(StandardCharsets.UTF_8));
-    zip.closeEntry();
+    begin(name).write(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  void add(String name, InputStream bytes) throws IOException {
-    zip.putNextEntry(new ZipEntry(name));
-    bytes.transferTo(zip);
-    zip.closeEntry();
+  /** Schedules an entry below the directory for attachments, and returns its path in the zip. */
+  String later(String name, Content content) {
+    pending.put(folder + name, content);
+    return folder + name;
   }
 
-  /** Where an emoji lies in the zip. */
-  String emoji(EmojiName name, Picture picture) throws IOException {
-    String type = picture.contentType();
-    String path = folder + "emoji/" + name + "." + type.substring(type.indexOf('/') + 1);
+  /** Schedules the image of a custom emoji. Returns its path, or empty if it was removed. */
+  Optional<String> emoji(Emoji one) {
+    return emoji
+        .picture(one.pictureId())
+        .map(picture -> picture.contentType().replaceFirst(".*/", ""))
+        .map(
+            type ->
+                later(
+                    "emoji/" + one.name() + "." + type,
+                    () -> emoji.picture(one.pictureId()).map(Parcel::stream)));
+  }
+
+  private static InputStream stream(Picture picture) {
     byte[] bytes = new byte[picture.bytes().remaining()];
     picture.bytes().duplicate().get(bytes);
-    add(path, new ByteArrayInputStream(bytes));
-    return path;
+    return new ByteArrayInputStream(bytes);
   }
 
-  /** Puts in a file, once, and tells where it lies; empty when its bytes are gone. */
+  /** Schedules an attachment. Returns its path, or empty if its content is missing. */
   Optional<String> file(Attachment file) throws IOException {
+    String name = file.fileId() + "/" + file.name().replaceAll("[/\\\\:*?\"<>|]", "_");
     Optional<Source> source = vault == null ? Optional.empty() : vault.find(file.fileId());
-    Optional<String> path =
-        source.map(
-            _ -> folder + file.fileId() + "/" + file.name().replaceAll("[/\\\\:*?\"<>|]", "_"));
-    if (source.isPresent() && path.isPresent()) {
-      zip.putNextEntry(new ZipEntry(path.get()));
-      try (InputStream bytes = source.get().read(0, source.get().size())) {
-        bytes.transferTo(zip);
-      }
-      zip.closeEntry();
+    if (source.isEmpty()) {
+      omissions.add(Omissions.Reason.FILE_MISSING, name);
+      return Optional.empty();
     }
-    return path;
+    return Optional.of(later(name, () -> open(file)));
   }
 
-  @Override
-  public void close() throws IOException {
+  private Optional<InputStream> open(Attachment file) throws IOException {
+    Optional<Source> source = vault == null ? Optional.empty() : vault.find(file.fileId());
+    return source.isEmpty()
+        ? Optional.empty()
+        : Optional.of(source.get().read(0, source.get().size()));
+  }
+
+  /** Writes the scheduled entries and the directory of the zip, then closes the stream. */
+  void finish() throws IOException {
+    for (Map.Entry<String, Content> entry : pending.entrySet()) {
+      try (InputStream bytes = entry.getValue().open().orElse(null)) {
+        if (bytes == null) {
+          omissions.add(Omissions.Reason.FILE_MISSING, entry.getKey());
+        } else {
+          bytes.transferTo(begin(entry.getKey()));
+        }
+      }
+    }
+    if (!omissions.lines().isEmpty()) {
+      add(REPORT, String.join("\n", omissions.lines()) + "\n");
+    }
     zip.close();
+  }
+
+  /** Without {@link #finish} the zip has no directory, so a failed export never looks complete. */
+  @Override
+  public void close() {
+    zip.release();
+  }
+
+  private static final class Zip extends ZipOutputStream {
+
+    Zip(OutputStream out) {
+      super(out, StandardCharsets.UTF_8);
+    }
+
+    void release() {
+      def.end();
+    }
   }
 }

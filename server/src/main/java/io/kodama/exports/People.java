@@ -1,5 +1,6 @@
 package io.kodama.exports;
 
+import io.kodama.exports.Exporter.Scope;
 import io.kodama.message.UserId;
 import io.kodama.store.ExportStore;
 import io.kodama.store.ExportStore.Account;
@@ -8,33 +9,49 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Everybody who is named in an export. One thread. */
+/**
+ * The users that an export refers to. All formats read accounts through this class, which removes
+ * the fields that the scope may not see. Not thread-safe.
+ */
 final class People {
 
   private final ExportStore store;
+  private final Scope scope;
   private final Map<UserId, Account> known = new LinkedHashMap<>();
 
-  People(ExportStore store) {
+  People(ExportStore store, Scope scope) {
     this.store = store;
+    this.scope = scope;
   }
 
   void learn(Collection<UserId> users) {
-    List<UserId> strangers = users.stream().filter(user -> !known.containsKey(user)).toList();
-    if (!strangers.isEmpty()) {
-      store.accounts(strangers).forEach(account -> known.put(account.userId(), account));
+    List<UserId> unknown = users.stream().filter(user -> !known.containsKey(user)).toList();
+    if (!unknown.isEmpty()) {
+      store.accounts(unknown).forEach(account -> known.put(account.userId(), visible(account)));
     }
+  }
+
+  /** The API shows members neither email addresses nor who is an administrator or deactivated. */
+  private Account visible(Account account) {
+    return scope != Scope.MEMBER
+        ? account
+        : publicAccount(account.userId(), account.username(), account.displayName());
+  }
+
+  private static Account publicAccount(UserId user, String username, String displayName) {
+    return new Account(user, username, displayName, null, !username.isEmpty(), false, null);
   }
 
   Account of(UserId user) {
     Account account = known.get(user);
     if (account == null) {
       learn(List.of(user));
-      account = known.computeIfAbsent(user, id -> new Account(id, "", "—", null, false));
+      account = known.computeIfAbsent(user, id -> publicAccount(id, "", "—"));
     }
     return account;
   }
 
-  Collection<Account> all() {
-    return known.values();
+  List<Account> all() {
+    return List.copyOf(known.values());
   }
 }

@@ -2,6 +2,7 @@ package io.kodama.store;
 
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,11 +18,21 @@ public interface ExportStore {
   /** Those with a name, whatever its case, or an id. */
   List<RoomId> called(String name);
 
+  /** Returns all users, including bots and deactivated users, but not deleted users. */
+  List<UserId> users();
+
   List<Account> accounts(Collection<UserId> users);
 
   /**
-   * @param username empty for who was removed
+   * @param username empty for a deleted user
+   * @param createdAt null if it is withheld
    */
   record Account(
-      UserId userId, String username, String displayName, @Nullable String email, boolean active) {}
+      UserId userId,
+      String username,
+      String displayName,
+      @Nullable String email,
+      boolean active,
+      boolean admin,
+      @Nullable Instant createdAt) {}
 }

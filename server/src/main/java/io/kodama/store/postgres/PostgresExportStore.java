@@ -12,6 +12,7 @@ public final class PostgresExportStore implements ExportStore {
 
   private static final Sql ROOMS = Sql.of("exports", "rooms_to_export");
   private static final Sql CALLED = Sql.of("exports", "rooms_called");
+  private static final Sql USERS = Sql.of("exports", "users_to_export");
   private static final Sql ACCOUNTS = Sql.of("exports", "accounts_to_export");
 
   private final PostgresDatabase database;
@@ -45,6 +46,17 @@ public final class PostgresExportStore implements ExportStore {
   }
 
   @Override
+  public List<UserId> users() {
+    return database.autocommit(
+        "list users to export",
+        connection -> {
+          try (Query statement = USERS.on(connection)) {
+            return statement.all(row -> new UserId(row.getLong(1)));
+          }
+        });
+  }
+
+  @Override
   public List<Account> accounts(Collection<UserId> users) {
     return database.autocommit(
         "find people to export",
@@ -58,7 +70,9 @@ public final class PostgresExportStore implements ExportStore {
                         row.getString(2),
                         row.getString(3),
                         row.getString(4),
-                        row.getBoolean(5)));
+                        row.getBoolean(5),
+                        row.getBoolean(6),
+                        Rows.instant(row, 7)));
           }
         });
   }
