@@ -22,11 +22,18 @@ SELECT lower(email), user_id FROM users WHERE lower(email) = ANY (:emails::text[
 -- name: taken_names
 SELECT username_key, user_id FROM users WHERE username_key = ANY (:names::text[])
 
--- name: set_emails
-UPDATE users u SET email = d.email FROM unnest(:ids::bigint[], :emails::text[]) AS d (id, email) WHERE u.user_id = d.id
+-- name: describe_imported_accounts
+-- An imported bot has no token and no URL until an administrator sets them.
+WITH d AS (
+  SELECT * FROM unnest(:ids::bigint[], :emails::text[], :deactivated::boolean[], :bots::boolean[], :managed::boolean[],
+    :created::timestamptz[]) AS d (id, email, deactivated, is_bot, is_managed, created_at)),
+  managed AS (
+    INSERT INTO bots (user_id, rights, commands, created_at) SELECT id, '{}', '[]', created_at FROM d WHERE is_managed)
+UPDATE users u SET email = d.email, deactivated = d.deactivated, is_bot = d.is_bot, created_at = d.created_at
+FROM d WHERE u.user_id = d.id
 
--- name: deactivate
-UPDATE users SET deactivated = true WHERE user_id = ANY (:ids)
+-- name: has_messages_outside
+SELECT EXISTS (SELECT FROM rooms WHERE last_seq > 0 AND room_id NOT IN (SELECT unnest(:room_ids::bigint[])))
 
 -- name: make_quiet_room
 -- A pair that has a direct room keeps it.
@@ -56,8 +63,9 @@ SELECT EXISTS (SELECT FROM room_members WHERE room_id = :room_id AND left_at IS 
 -- name: open_room
 -- All of it has been read. Who was in it before stays as they are.
 INSERT INTO room_members (room_id, user_id, role, joined_at, read_seq)
-SELECT r.room_id, d.user_id, CASE WHEN r.room_type <> 'direct' AND d.user_id = :owner THEN 'owner' ELSE 'member' END, r.created_at, r.last_seq
-FROM rooms r, unnest(:user_ids::bigint[]) AS d (user_id) WHERE r.room_id = :room_id
+SELECT r.room_id, d.user_id, CASE WHEN r.room_type = 'direct' THEN 'member' ELSE d.role END,
+  coalesce(d.joined_at, r.created_at), r.last_seq
+FROM rooms r, unnest(:user_ids::bigint[], :roles::text[], :joined::timestamptz[]) AS d (user_id, role, joined_at) WHERE r.room_id = :room_id
 ON CONFLICT (room_id, user_id) DO UPDATE SET left_at = NULL, role = excluded.role, read_seq = excluded.read_seq, joined_at = excluded.joined_at
 WHERE room_members.left_at IS NOT NULL
 
@@ -91,6 +99,14 @@ INSERT INTO message_changes (room_id, seq, rev, edited_at)
 SELECT :room_id, d.seq, r.last_rev - cardinality(:seqs::bigint[]) + d.n, d.edited_at
 FROM room r, unnest(:seqs::bigint[], :times::timestamptz[]) WITH ORDINALITY AS d (seq, edited_at, n)
 ON CONFLICT (room_id, seq) DO UPDATE SET rev = excluded.rev, edited_at = excluded.edited_at
+
+-- name: set_references
+WITH room AS (
+  UPDATE rooms SET last_rev = last_rev + cardinality(:seqs::bigint[]), has_details = true WHERE room_id = :room_id RETURNING last_rev)
+INSERT INTO message_changes (room_id, seq, rev, mentions, quote_seq)
+SELECT :room_id, d.seq, r.last_rev - cardinality(:seqs::bigint[]) + d.n, d.mentions::bigint[], d.quote_seq
+FROM room r, unnest(:seqs::bigint[], :mentions::text[], :quotes::bigint[]) WITH ORDINALITY AS d (seq, mentions, quote_seq, n)
+ON CONFLICT (room_id, seq) DO UPDATE SET rev = excluded.rev, mentions = excluded.mentions, quote_seq = excluded.quote_seq
 
 -- name: note_run
 INSERT INTO import_runs (run_id, state, told, report, updated_at) VALUES (:run_id, :state, :told, :report, :now)

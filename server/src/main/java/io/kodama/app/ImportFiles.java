@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Finds out what an export is by what stands in it; names of files say nothing. */
 final class ImportFiles {
@@ -31,6 +32,8 @@ final class ImportFiles {
 
   /** Of a list of people, in bytes. */
   private static final long LARGEST_LIST = 10 << 20;
+
+  private static final Set<String> USUAL_MANIFESTS = Set.of("kodama.jsonl", "import.jsonl");
 
   private ImportFiles() {}
 
@@ -57,34 +60,58 @@ final class ImportFiles {
     try {
       archive = Archive.open(file, name -> SlackSource.isList(name) || Bundle.isLines(name));
     } catch (IOException e) {
-      throw new IOException("%s is damaged: %s".formatted(file, e.getMessage()), e);
+      throw new IOException("%s is not a readable zip: %s".formatted(file, e.getMessage()), e);
+    }
+    try {
+      return source(file, archive);
+    } catch (IOException | RuntimeException e) {
+      archive.close();
+      throw e;
+    }
+  }
+
+  /** A manifest lies at the top of the zip. Any file below that is an attachment. */
+  private static Source source(Path file, Archive archive) throws IOException {
+    List<String> manifests = new ArrayList<>();
+    for (String name : archive.names()) {
+      if (Bundle.isLines(name) && name.indexOf('/') < 0 && isManifest(beginning(archive, name))) {
+        manifests.add(name);
+      }
+    }
+    if (manifests.stream().anyMatch(USUAL_MANIFESTS::contains)) {
+      manifests.retainAll(USUAL_MANIFESTS);
+    }
+    if (manifests.size() > 1) {
+      throw new IOException(
+          "%s contains several exports (%s and %s). Import them one at a time."
+              .formatted(file, manifests.get(0), manifests.get(1)));
+    }
+    if (manifests.size() == 1) {
+      Bundle bundle = Bundle.in(archive, manifests.getFirst());
+      return isOwn(beginning(archive, bundle.name()))
+          ? new KodamaSource(bundle)
+          : new MattermostSource(bundle);
     }
     if (archive.names().stream().anyMatch(SlackSource::isList)) {
       return new SlackSource(archive);
     }
-    if (archive.names().stream().anyMatch(Bundle::isLines)) {
-      Bundle bundle = Bundle.in(archive);
-      return isOwn(bundle) ? new KodamaSource(bundle) : new MattermostSource(bundle);
-    }
-    archive.close();
     throw unknown(file);
   }
 
-  private static boolean isOwn(Bundle bundle) throws IOException {
-    try (Lines lines = new Lines(bundle.lines(), StandardCharsets.UTF_8, LONGEST_LINE)) {
-      String first = lines.next();
-      return first != null && KodamaSource.isFirst(first);
-    }
+  private static boolean isOwn(List<String> beginning) {
+    return !beginning.isEmpty() && KodamaSource.isFirst(beginning.getFirst());
+  }
+
+  private static boolean isManifest(List<String> beginning) {
+    return isOwn(beginning) || beginning.stream().anyMatch(MattermostSource::isRecord);
   }
 
   private static Source text(Path file, ZoneId zone) throws IOException {
     Charset charset = Encoding.of(file).orElseThrow(() -> unknown(file)).charset();
-    List<String> beginning = beginning(file, charset);
-    if (!beginning.isEmpty() && KodamaSource.isFirst(beginning.getFirst())) {
-      return new KodamaSource(Bundle.at(file));
-    }
-    if (beginning.stream().anyMatch(MattermostSource::isRecord)) {
-      return new MattermostSource(Bundle.at(file));
+    List<String> beginning = beginning(Files.newInputStream(file), charset);
+    if (isManifest(beginning)) {
+      Bundle bundle = Bundle.at(file, charset);
+      return isOwn(beginning) ? new KodamaSource(bundle) : new MattermostSource(bundle);
     }
     if (LineSource.isTalk(beginning)) {
       return new LineSource(file, charset, zone);
@@ -103,9 +130,13 @@ final class ImportFiles {
     throw unknown(file);
   }
 
-  private static List<String> beginning(Path file, Charset charset) throws IOException {
+  private static List<String> beginning(Archive archive, String name) throws IOException {
+    return beginning(archive.open(name), StandardCharsets.UTF_8);
+  }
+
+  private static List<String> beginning(InputStream bytes, Charset charset) throws IOException {
     List<String> beginning = new ArrayList<>();
-    try (Lines lines = new Lines(Files.newInputStream(file), charset, LONGEST_LINE)) {
+    try (Lines lines = new Lines(bytes, charset, LONGEST_LINE)) {
       for (String line = lines.next();
           line != null && beginning.size() < MOST_LINES;
           line = lines.next()) {

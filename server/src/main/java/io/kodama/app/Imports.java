@@ -5,7 +5,9 @@ import io.kodama.attachments.Receiver;
 import io.kodama.auth.TeamRules;
 import io.kodama.config.Config;
 import io.kodama.imports.Fetcher;
+import io.kodama.imports.ImportLimitException;
 import io.kodama.imports.Importer;
+import io.kodama.imports.NothingToImportException;
 import io.kodama.imports.Report;
 import io.kodama.imports.Source;
 import io.kodama.pictures.Previews;
@@ -13,6 +15,7 @@ import io.kodama.runtime.StartFailure;
 import io.kodama.store.postgres.PostgresMessageStore;
 import io.kodama.telemetry.Metrics;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.time.ZoneId;
@@ -45,6 +48,24 @@ public final class Imports {
       boolean isTrial,
       Consumer<String> progress)
       throws StartFailure {
+    return run(stores, ids, config, file, zone, fetcher, people, isTrial, progress, _ -> {});
+  }
+
+  /**
+   * @param skipped receives a line for every record that is skipped or fails
+   */
+  public static Report run(
+      Stores stores,
+      LongSupplier ids,
+      Config config,
+      Path file,
+      ZoneId zone,
+      Fetcher fetcher,
+      @Nullable Path people,
+      boolean isTrial,
+      Consumer<String> progress,
+      Consumer<String> skipped)
+      throws StartFailure {
     TeamRules rules = new TeamRules(stores.settings(), config.team(), CLOCK);
     try (Source source = source(file, zone);
         Lifecycle lifecycle = new Lifecycle()) {
@@ -55,14 +76,24 @@ public final class Imports {
               new PostgresMessageStore(stores.database(), ids),
               stores.changes(),
               stores.emoji(),
+              stores.people(),
+              stores.profiles(),
+              stores.bots(),
+              stores.rooms(),
+              stores.retention(),
+              stores.settings(),
+              rules,
               ids,
               CLOCK,
               isTrial ? null : receiver(stores, ids, config, rules, lifecycle),
-              rules.now().maxFileSize(),
               fetcher,
               isTrial);
-      return new Importer(ports, source, progress).run(people);
-    } catch (IOException e) {
+      return new Importer(ports, source, progress, skipped).run(people);
+    } catch (NothingToImportException e) {
+      throw new StartFailure(String.valueOf(e.getMessage()), e);
+    } catch (ImportLimitException e) {
+      throw new StartFailure("Nothing was imported. " + e.getMessage(), e);
+    } catch (IOException | UncheckedIOException e) {
       throw new StartFailure(
           "the import ended early (%s); what came is kept: run it again"
               .formatted(StartFailure.root(e)),

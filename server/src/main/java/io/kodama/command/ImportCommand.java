@@ -24,9 +24,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "import",
     description = {
-      "Brings people, rooms and messages from an export of Slack (zip) or Mattermost (JSON lines, alone or in a zip),",
-      "a talk that LINE saved, or a table of people. What the file is shows in what stands in it.",
-      "People go on meanwhile. It can be stopped and repeated: only what is new comes. Nobody is notified."
+      "Imports users, rooms and messages from Kodama, Slack, Mattermost, LINE or a user list.",
+      "The format is detected from the content. The server can keep running; nobody is notified.",
+      "Running it again imports only what is new. Exits with 1 if nothing is recognized or a record fails."
     },
     sortOptions = false)
 final class ImportCommand extends OnInstallation {
@@ -80,9 +80,13 @@ final class ImportCommand extends OnInstallation {
             fetcher,
             people,
             isTrial,
-            this::tell);
-    report.named().forEach(out::println);
+            this::tell,
+            out::println);
     if (!report.named().isEmpty()) {
+      out.println();
+    }
+    if (!report.notes().isEmpty()) {
+      report.notes().forEach(out::println);
       out.println();
     }
     report.lines().forEach(out::println);

@@ -12,6 +12,7 @@ import java.text.Normalizer;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,23 +29,33 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 public final class Archive implements AutoCloseable {
 
   private static final Charset CP932 = Charset.forName("windows-31j");
-  private static final Pattern OTHERS =
-      Pattern.compile("(^|.*/)(__MACOSX/.*|\\._[^/]*|\\.DS_Store|Thumbs\\.db|desktop\\.ini)");
+  private static final Set<String> LITTER = Set.of(".DS_Store", "Thumbs.db", "desktop.ini");
+
+  /** Directories in which exports keep attachments, each in a directory of its own. */
+  private static final Pattern ATTACHED = Pattern.compile("(?:^|/)(?:data|__uploads)/[^/]++/");
 
   private final ZipFile zip;
   private final Map<String, ZipArchiveEntry> files;
+  private final Set<String> names = new LinkedHashSet<>();
 
   private Archive(ZipFile zip, Map<String, ZipArchiveEntry> files) {
     this.zip = zip;
     this.files = files;
+    files.keySet().stream().filter(name -> !isLitter(name)).forEach(names::add);
   }
 
   /**
    * @param isFirst whether a file of this name lies where everything else begins
    */
   public static Archive open(Path file, Predicate<String> isFirst) throws IOException {
-    ZipFile zip = ZipFile.builder().setPath(file).get();
+    ZipFile zip = BoundedZip.open(file, new MemoryBudget("zip entries"));
     return new Archive(zip, below(isFirst, named(Collections.list(zip.getEntries()))));
+  }
+
+  /** Returns whether an operating system added this file. An attachment can have the same name. */
+  private static boolean isLitter(String path) {
+    String name = path.substring(path.lastIndexOf('/') + 1);
+    return LITTER.contains(name) || name.startsWith("._") || ("/" + path).contains("/__MACOSX/");
   }
 
   private static Map<String, ZipArchiveEntry> named(List<ZipArchiveEntry> entries) {
@@ -54,7 +65,7 @@ public final class Archive implements AutoCloseable {
     for (ZipArchiveEntry entry : entries) {
       Charset charset = isUtf8 || saysUtf8(entry) ? StandardCharsets.UTF_8 : CP932;
       String name = normal(new String(entry.getRawName(), charset).replace('\\', '/'));
-      if (!name.endsWith("/") && !OTHERS.matcher(name).matches()) {
+      if (!name.endsWith("/")) {
         files.putIfAbsent(name, entry);
       }
     }
@@ -78,9 +89,11 @@ public final class Archive implements AutoCloseable {
       Predicate<String> isFirst, Map<String, ZipArchiveEntry> files) {
     String folder =
         files.keySet().stream()
+            .filter(
+                file -> !isLitter(file) && !(Bundle.isLines(file) && ATTACHED.matcher(file).find()))
             .filter(file -> isFirst.test(file.substring(file.lastIndexOf('/') + 1)))
             .map(file -> file.substring(0, file.lastIndexOf('/') + 1))
-            .min(Comparator.comparingInt(String::length))
+            .min(Comparator.comparingLong(path -> path.chars().filter(c -> c == '/').count()))
             .orElse("");
     Map<String, ZipArchiveEntry> below = new LinkedHashMap<>();
     files.forEach(
@@ -98,7 +111,7 @@ public final class Archive implements AutoCloseable {
   }
 
   public Set<String> names() {
-    return Collections.unmodifiableSet(files.keySet());
+    return Collections.unmodifiableSet(names);
   }
 
   public boolean has(String name) {
@@ -110,7 +123,7 @@ public final class Archive implements AutoCloseable {
     if (entry == null) {
       throw new FileNotFoundException(name);
     }
-    return zip.getInputStream(entry);
+    return BoundedZip.read(zip, entry);
   }
 
   @Override

@@ -1,8 +1,10 @@
 package io.kodama.imports;
 
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -17,9 +19,14 @@ public interface Bundle extends AutoCloseable {
 
   InputStream lines() throws IOException;
 
+  default Charset charset() {
+    return StandardCharsets.UTF_8;
+  }
+
   /** Reads the records of the manifest within the limits of {@link JsonRecords}. */
   default void records(Source.Sink sink, JsonRecords.Handler handler) throws IOException {
-    JsonRecords.lines(lines(), name(), Report.Kind.MESSAGES, sink, handler);
+    JsonRecords.lines(
+        new InputStreamReader(lines(), charset()), name(), Report.Kind.MESSAGES, sink, handler);
   }
 
   /** Where a file is that a line names; empty when it did not come along. */
@@ -39,12 +46,10 @@ public interface Bundle extends AutoCloseable {
     return file.endsWith(".jsonl");
   }
 
-  static Bundle in(Archive archive) throws IOException {
-    String lines =
-        archive.names().stream()
-            .filter(Bundle::isLines)
-            .findFirst()
-            .orElseThrow(() -> new FileNotFoundException("no file with lines"));
+  /**
+   * @param lines the name of the manifest in the archive
+   */
+  static Bundle in(Archive archive, String lines) {
     return new Bundle() {
       @Override
       public String name() {
@@ -74,6 +79,10 @@ public interface Bundle extends AutoCloseable {
   }
 
   static Bundle at(Path lines) {
+    return at(lines, StandardCharsets.UTF_8);
+  }
+
+  static Bundle at(Path lines, Charset charset) {
     Path folder = lines.toAbsolutePath().resolveSibling("").normalize();
     return new Bundle() {
       @Override
@@ -84,6 +93,11 @@ public interface Bundle extends AutoCloseable {
       @Override
       public InputStream lines() throws IOException {
         return Files.newInputStream(lines);
+      }
+
+      @Override
+      public Charset charset() {
+        return charset;
       }
 
       // Nothing outside the folder is anybody's file, whatever a line says.

@@ -79,10 +79,10 @@ public final class Fetcher {
       int status = call.getResponseCode();
       String next = call.getHeaderField("Location");
       if (status / 100 == 3 && next != null) {
-        address = address.resolve(next);
+        address = redirect(address, next);
         call.disconnect();
         if (!isKnown(address) && !"https".equals(address.getScheme())) {
-          throw new IOException(host + " sends us to " + address);
+          throw new IOException(host + " sends us to " + address.getHost() + " without HTTPS");
         }
       } else if (status != HttpURLConnection.HTTP_OK) {
         throw new IOException("%s answers %d".formatted(address.getHost(), status));
@@ -93,6 +93,15 @@ public final class Fetcher {
       }
     }
     throw new IOException(host + " sends us around");
+  }
+
+  /** The error does not quote the URL, which can hold a token. */
+  private static URI redirect(URI from, String location) throws IOException {
+    try {
+      return from.resolve(location);
+    } catch (IllegalArgumentException e) {
+      throw new IOException(from.getHost() + " redirects to an invalid URL", e);
+    }
   }
 
   /** Whoever is not let in sees a page to sign in. */

@@ -1,33 +1,30 @@
 package io.kodama.imports;
 
 import io.kodama.attachments.Receiver;
-import io.kodama.imports.PeopleFile.Line;
-import io.kodama.imports.Report.End;
-import io.kodama.imports.Report.Kind;
-import io.kodama.imports.SourceMessage.SourceFile;
-import io.kodama.message.UserId;
+import io.kodama.auth.TeamRules;
+import io.kodama.store.BotStore;
 import io.kodama.store.ChangeStore;
 import io.kodama.store.EmojiStore;
 import io.kodama.store.ImportStore;
 import io.kodama.store.MessageStore;
+import io.kodama.store.PeopleStore;
+import io.kodama.store.ProfileStore;
+import io.kodama.store.RetentionStore;
+import io.kodama.store.RoomStore;
+import io.kodama.store.SettingsStore;
 import io.kodama.store.UserStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +40,7 @@ public final class Importer {
    * What it works with.
    *
    * @param emoji the server's own
+   * @param rules the team settings in effect
    * @param receiver takes in files; null where there is no place for any
    * @param isTrial whether everything is to stay as it is
    */
@@ -52,185 +50,100 @@ public final class Importer {
       MessageStore messages,
       ChangeStore changes,
       EmojiStore emoji,
+      PeopleStore people,
+      ProfileStore profiles,
+      BotStore bots,
+      RoomStore rooms,
+      RetentionStore retention,
+      SettingsStore settings,
+      TeamRules rules,
       LongSupplier ids,
       InstantSource clock,
       @Nullable Receiver receiver,
-      long maxFileSize,
       Fetcher files,
       boolean isTrial) {}
 
   private final Ports ports;
   private final Source source;
   private final Consumer<String> progress;
-  private final Report report = new Report();
-  private final Accounts accounts;
-  private final Rooms here;
-  private final Map<String, SourcePerson> people = new LinkedHashMap<>();
-  private final Map<String, SourceRoom> rooms = new LinkedHashMap<>();
-  private final Map<String, SourceFile> emoji = new LinkedHashMap<>();
+  private final Report report;
 
   /**
-   * @param progress told a line now and then
+   * @param progress receives a line every few seconds
+   * @param skipped receives a line for every record that is skipped or fails
    */
-  public Importer(Ports ports, Source source, Consumer<String> progress) {
+  public Importer(Ports ports, Source source, Consumer<String> progress, Consumer<String> skipped) {
     this.ports = ports;
     this.source = source;
     this.progress = progress;
-    this.accounts =
-        new Accounts(ports.imports(), ports.users(), ports.ids(), report, ports.isTrial());
-    this.here = new Rooms(ports, accounts, people);
+    this.report = new Report(skipped);
   }
 
   /**
-   * @param list of people, as {@link PeopleFile} has it; a trial writes one that is not there yet.
-   *     Null for none.
+   * Reads the whole export, then stores it.
+   *
+   * @param list the {@link PeopleFile}, which a dry run writes if it does not exist; null for none
+   * @throws NothingToImportException if nothing in the export is recognized
+   * @throws ImportLimitException if the export exceeds a limit; nothing is stored
    */
   public Report run(@Nullable Path list) throws IOException {
     try (Spool spool = new Spool()) {
-      Hearing hearing = new Hearing(spool);
-      source.read(hearing);
-      hearing.authors.forEach(id -> people.computeIfAbsent(id, Importer::stranger));
+      Pace pace = new Pace();
+      Contents contents =
+          new Contents(
+              spool,
+              report,
+              () -> {
+                if (pace.isTime()) {
+                  progress.accept("%,d messages read".formatted(spool.size()));
+                }
+              });
+      source.read(contents);
+      contents.finish();
+      Accounts accounts = new Accounts(ports, source, report, contents.people());
       Map<String, String> confirmed =
           list != null && Files.exists(list) ? PeopleFile.read(list) : Map.of();
       if (ports.isTrial() && list != null && !Files.exists(list)) {
-        PeopleFile.write(list, lines());
+        PeopleFile.write(list, accounts.lines());
       }
-      accounts.settle(people.values(), confirmed, ports.clock().instant());
-      new TeamEmoji(ports, source, report).bring(emoji.values());
-      write(spool);
+      Map<String, Long> known =
+          ports.imports().known(ImportStore.Kind.ROOM, List.copyOf(contents.rooms().keySet()));
+      TeamSettings settings =
+          new TeamSettings(ports, contents.chosenSettings(), known.values(), report);
+      accounts.settle(confirmed);
+      contents.customEmoji().forEach(new TeamEmoji(ports, source, report, accounts)::bring);
+      write(spool, contents.rooms(), known, accounts, settings.maxFileSize());
+      settings.apply();
     }
     return report;
   }
 
-  /** Whoever is told of once is known; a writer who is told of nowhere has an id at least. */
-  private final class Hearing implements Source.Sink {
-
-    private final Spool spool;
-    private final Set<String> authors = new LinkedHashSet<>();
-    private final Pace heard = new Pace();
-
-    Hearing(Spool spool) {
-      this.spool = spool;
-    }
-
-    @Override
-    public void person(SourcePerson person) {
-      people.putIfAbsent(person.id(), person);
-    }
-
-    @Override
-    public void room(SourceRoom room) {
-      rooms.putIfAbsent(room.id(), room);
-    }
-
-    @Override
-    public void emoji(SourceFile one) {
-      emoji.putIfAbsent(one.name(), one);
-    }
-
-    @Override
-    public void message(SourceMessage message) throws IOException {
-      authors.add(message.author());
-      spool.add(message);
-      if (heard.isTime()) {
-        progress.accept("%,d messages read".formatted(spool.size()));
-      }
-    }
-
-    @Override
-    public void leftOut(Kind kind, Source.LeftOut reason, String place) {
-      report.leftOut(kind, reason, place);
-    }
-  }
-
-  /** Of whom there is nothing but an id. */
-  private static SourcePerson stranger(String id) {
-    String name = withoutSource(id);
-    return new SourcePerson(id, name, name, null);
-  }
-
-  private static String withoutSource(String id) {
-    return id.substring(id.indexOf(':') + 1);
-  }
-
-  private List<Line> lines() {
-    Map<String, UserId> byEmail =
-        ports
-            .imports()
-            .byEmail(
-                people.values().stream()
-                    .flatMap(person -> Stream.ofNullable(person.email()))
-                    .map(email -> email.toLowerCase(Locale.ROOT))
-                    .toList());
-    Map<String, UserId> byName =
-        ports.imports().byName(people.values().stream().map(SourcePerson::username).toList());
-    List<Line> lines = new ArrayList<>();
-    for (SourcePerson person : people.values()) {
-      UserId known =
-          person.email() == null ? null : byEmail.get(person.email().toLowerCase(Locale.ROOT));
-      UserId same = byName.get(person.username().toLowerCase(Locale.ROOT));
-      lines.add(new Line(person, nameOf(same), nameOf(known)));
-    }
-    return lines;
-  }
-
-  private String nameOf(@Nullable UserId user) {
-    return user == null ? "" : ports.users().find(user).map(UserStore.User::username).orElse("");
-  }
-
-  private void write(Spool spool) throws IOException {
-    Map<String, Long> known =
-        ports.imports().known(ImportStore.Kind.ROOM, List.copyOf(rooms.keySet()));
-    Set<String> empty = new LinkedHashSet<>(rooms.keySet());
+  private void write(
+      Spool spool,
+      Map<String, SourceRoom> rooms,
+      Map<String, Long> known,
+      Accounts accounts,
+      long maxFileSize)
+      throws IOException {
+    Rooms here = new Rooms(ports, accounts, report);
     Progress told = new Progress(spool.size());
+    Map<String, SourceRoom> left = new LinkedHashMap<>(rooms);
     Iterator<SourceMessage> messages = spool.inOrder();
-    Current current = null;
-    while (messages.hasNext()) {
-      SourceMessage message = messages.next();
-      if (current == null || !current.source.id().equals(message.room())) {
-        if (current != null) {
-          current.finish();
-        }
-        current = new Current(room(message), known, message.atMillis());
-        empty.remove(message.room());
+    SourceMessage next = messages.hasNext() ? messages.next() : null;
+    while (!left.isEmpty()) {
+      String id = next == null ? left.keySet().iterator().next() : next.room();
+      SourceRoom room = Objects.requireNonNull(left.remove(id));
+      long since = next == null ? ports.clock().instant().toEpochMilli() : next.atMillis();
+      Rooms.Place place = here.find(room, known.get(id), since);
+      MessageFiles files = new MessageFiles(ports, source, report, place.name(), maxFileSize);
+      RoomWriter writer = new RoomWriter(ports, source, accounts, report, room, place, files);
+      while (next != null && next.room().equals(id)) {
+        writer.add(next);
+        told.step();
+        next = messages.hasNext() ? messages.next() : null;
       }
-      current.writer.add(message);
-      told.step();
-    }
-    if (current != null) {
-      current.finish();
-    }
-    for (String id : empty) {
-      new Current(
-              Objects.requireNonNull(rooms.get(id)), known, ports.clock().instant().toEpochMilli())
-          .finish();
-    }
-  }
-
-  /** A conversation that the export lists nowhere is for those who wrote there. */
-  private SourceRoom room(SourceMessage message) {
-    return rooms.computeIfAbsent(
-        message.room(),
-        id -> new SourceRoom(id, SourceRoom.Kind.GROUP, withoutSource(id), List.of(), null, false));
-  }
-
-  /** The room whose messages come at the moment. */
-  private final class Current {
-
-    private final SourceRoom source;
-    private final Rooms.Place place;
-    private final RoomWriter writer;
-
-    Current(SourceRoom source, Map<String, Long> known, long since) {
-      this.source = source;
-      place = here.find(source, known.get(source.id()), since);
-      report.add(Kind.ROOMS, place.isNew() ? End.IMPORTED : End.THERE_ALREADY);
-      writer = new RoomWriter(ports, Importer.this.source, accounts, report, source.id(), place);
-    }
-
-    void finish() throws IOException {
       writer.flush();
-      here.finish(place, source, writer.writers());
+      here.finish(place, room, writer.authors());
     }
   }
 

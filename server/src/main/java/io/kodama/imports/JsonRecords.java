@@ -56,7 +56,7 @@ public final class JsonRecords {
   public static void array(
       InputStream bytes, String file, Report.Kind kind, Sink sink, Handler handler)
       throws IOException {
-    try (Text text = new Text(bytes, false)) {
+    try (Text text = new Text(new InputStreamReader(bytes, StandardCharsets.UTF_8), false)) {
       text.begin(file);
       try (Bounded json = new Bounded(text)) {
         if (json.nextToken() != JsonToken.START_ARRAY) {
@@ -85,10 +85,9 @@ public final class JsonRecords {
   }
 
   /** Reads a file with one object on each line. Blank lines are ignored. */
-  public static void lines(
-      InputStream bytes, String file, Report.Kind kind, Sink sink, Handler handler)
+  public static void lines(Reader lines, String file, Report.Kind kind, Sink sink, Handler handler)
       throws IOException {
-    try (Text text = new Text(bytes, true)) {
+    try (Text text = new Text(lines, true)) {
       for (long number = 1; text.hasMore(); number++) {
         text.begin(file + ", line " + number);
         if (text.skipBlanks()) {
@@ -101,7 +100,7 @@ public final class JsonRecords {
 
   /** Reads a file that is a single record. Returns empty if the file is malformed. */
   public static Optional<JsonNode> document(InputStream bytes, String file) throws IOException {
-    try (Text text = new Text(bytes, false)) {
+    try (Text text = new Text(new InputStreamReader(bytes, StandardCharsets.UTF_8), false)) {
       text.begin(file);
       return Optional.ofNullable(only(text));
     }
@@ -148,10 +147,19 @@ public final class JsonRecords {
       }
       return token;
     }
+
+    /** The inherited method bypasses {@link #nextToken}. */
+    @Override
+    public @Nullable String nextFieldName() throws IOException {
+      return nextToken() == JsonToken.FIELD_NAME ? currentName() : null;
+    }
   }
 
-  /** UTF-8 text without its byte order mark. Enforces the limit on length. */
+  /** Text without its byte order mark. Enforces the limit on length. */
   private static final class Text extends Reader {
+
+    /** What the parser reads ahead in an array is counted for the record before. */
+    private static final int MAX_READ_AHEAD = 1_024;
 
     private final Reader in;
     private final boolean endsAtLine;
@@ -165,8 +173,8 @@ public final class JsonRecords {
     /**
      * @param endsAtLine whether {@link #read} reports the end of input at each line feed
      */
-    Text(InputStream bytes, boolean endsAtLine) {
-      this.in = new InputStreamReader(bytes, StandardCharsets.UTF_8);
+    Text(Reader in, boolean endsAtLine) {
+      this.in = in;
       this.endsAtLine = endsAtLine;
     }
 
@@ -223,7 +231,7 @@ public final class JsonRecords {
     @Override
     public int read(char[] into, int offset, int most) throws IOException {
       int count = 0;
-      while (count < most && hasMoreInRecord()) {
+      while (count < Math.min(most, MAX_READ_AHEAD) && hasMoreInRecord()) {
         into[offset + count++] = take();
       }
       return count == 0 && most > 0 ? -1 : count;

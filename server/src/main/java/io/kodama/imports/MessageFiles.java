@@ -38,11 +38,17 @@ final class MessageFiles {
   private final Source source;
   private final Report report;
   private final String place;
+  private final long maxFileSize;
 
   /** One of a message, and the id by which it is known here. */
   private record Piece(UUID id, SourceFile file) {}
 
-  MessageFiles(Importer.Ports ports, Source source, Report report, String place) {
+  /**
+   * @param place the name of the room in the report
+   * @param maxFileSize in bytes
+   */
+  MessageFiles(Importer.Ports ports, Source source, Report report, String place, long maxFileSize) {
+    this.maxFileSize = maxFileSize;
     this.ports = ports;
     this.source = source;
     this.report = report;
@@ -189,8 +195,7 @@ final class MessageFiles {
     }
     try (InputStream bytes = ports.files().open(source, file)) {
       Outcome outcome =
-          receiver.receive(
-              new Incoming(home, author, file.name(), -1, bytes, null), ports.maxFileSize());
+          receiver.receive(new Incoming(home, author, file.name(), -1, bytes, null), maxFileSize);
       if (outcome instanceof Outcome.Kept(Attachment kept)) {
         ports.imports().rememberFile(piece.id(), kept.fileId());
         return Optional.of(kept.fileId());

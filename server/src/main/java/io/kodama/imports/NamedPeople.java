@@ -40,6 +40,15 @@ public final class NamedPeople {
     return text;
   }
 
+  /** Removes only what cannot be stored: NUL and unpaired surrogates. */
+  public static String storable(String text) {
+    StringBuilder kept = new StringBuilder(text.length());
+    text.codePoints()
+        .filter(point -> point != 0 && Character.getType(point) != Character.SURROGATE)
+        .forEach(kept::appendCodePoint);
+    return kept.toString();
+  }
+
   /**
    * @param usernames by the ids of people; null for who is not known
    */

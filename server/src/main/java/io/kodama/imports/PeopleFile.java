@@ -9,10 +9,12 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVPrinter;
 import org.apache.commons.csv.CSVRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who is who, as somebody confirms it: a list that a trial writes, with an account for whoever was
@@ -22,6 +24,7 @@ public final class PeopleFile {
 
   private static final String ID = "id";
   private static final String ACCOUNT = "account";
+  private static final String GUEST = "guest";
   private static final char MARK = '\uFEFF';
 
   /** With which a spreadsheet would begin to calculate. */
@@ -72,18 +75,45 @@ public final class PeopleFile {
     try (Writer out = Files.newBufferedWriter(file);
         CSVPrinter rows = new CSVPrinter(out, CSVFormat.EXCEL)) {
       out.write(MARK); // or Excel takes it for another encoding
-      rows.printRecord(ID, "name", "username", "email", "same name here", ACCOUNT);
+      boolean hasGuests = people.stream().anyMatch(PeopleFile::isGuest);
+      print(
+          rows,
+          hasGuests ? GUEST : null,
+          ACCOUNT,
+          ID,
+          "name",
+          "username",
+          "email",
+          "same name here");
       for (Line line : people) {
         SourcePerson person = line.person();
-        rows.printRecord(
-            safe(person.id()),
-            safe(person.name()),
-            safe(person.username()),
-            person.email() == null ? "" : safe(person.email()),
-            safe(line.sameName()),
-            safe(line.account()));
+        print(
+            rows,
+            hasGuests ? (isGuest(line) ? GUEST : "") : null,
+            line.account(),
+            person.id(),
+            person.name(),
+            person.username(),
+            person.email() == null ? "" : person.email(),
+            line.sameName());
       }
     }
+  }
+
+  private static boolean isGuest(Line line) {
+    return line.person().type() == SourcePerson.Type.GUEST;
+  }
+
+  /**
+   * @param guest null if the file has no such column; the account is always the last column
+   */
+  private static void print(
+      CSVPrinter rows, @Nullable String guest, String account, String... first) throws IOException {
+    rows.printRecord(
+        Stream.of(Stream.of(first), Stream.ofNullable(guest), Stream.of(account))
+            .flatMap(cells -> cells)
+            .map(PeopleFile::safe)
+            .toList());
   }
 
   private static String safe(String text) {

@@ -10,6 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** What became of everything that an export has. One thread. */
 public final class Report {
@@ -41,15 +44,31 @@ public final class Report {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** So many are named in the page. */
-  private static final int SHOWN = 200;
+  /** The number of records that are kept for each reason, so that no reason hides another. */
+  private static final int MAX_NAMED = 200;
 
-  /** So many are named one by one. */
-  private static final int MOST_NAMED = 1_000;
+  /** In code points. */
+  private static final int MAX_LINE = 1_000;
+
+  /** The query and the user information of a URL can hold a token. */
+  private static final Pattern URL =
+      Pattern.compile("(https?://)(?:[^\\s/?#@]*+@)?+([^\\s?#]*+)(?:[?#][^\\s)]*+)?+");
+
+  private static final String FAILED = "failed";
 
   private final Map<Kind, Map<End, Long>> counts = new EnumMap<>(Kind.class);
   private final Map<LeftOut, Long> reasons = new EnumMap<>(LeftOut.class);
-  private final List<String> named = new ArrayList<>();
+  private final Map<String, List<String>> named = new LinkedHashMap<>();
+  private final List<String> notes = new ArrayList<>();
+  private final Consumer<String> skipped;
+  private long unnamed;
+
+  /**
+   * @param skipped receives a line for every record that is skipped or fails
+   */
+  Report(Consumer<String> skipped) {
+    this.skipped = skipped;
+  }
 
   void add(Kind kind, End end) {
     add(kind, end, 1);
@@ -62,20 +81,51 @@ public final class Report {
   void leftOut(Kind kind, LeftOut reason, String place) {
     add(kind, End.LEFT_OUT);
     reasons.merge(reason, 1L, Long::sum);
-    name(place + " " + reason);
+    name(reason.name(), printable(place) + " " + reason);
+  }
+
+  /** Names a record that is imported, but not as it was. */
+  void changed(LeftOut reason, String place) {
+    name(reason.name(), printable(place) + " " + reason);
   }
 
   /** What was to come and did not. */
   void failed(Kind kind, String place, String why) {
     add(kind, End.IMPORTED, -1);
     add(kind, End.FAILED);
-    name(place + ": " + why);
+    name(FAILED, printable(place) + ": " + printable(why));
   }
 
-  private void name(String sentence) {
-    if (named.size() < MOST_NAMED) {
-      named.add(sentence);
+  /** Reports a decision that the administrator should review, such as a deactivated guest. */
+  void note(String sentence) {
+    notes.add(printable(sentence));
+  }
+
+  private void name(String group, String line) {
+    skipped.accept(line);
+    List<String> lines = named.computeIfAbsent(group, _ -> new ArrayList<>());
+    if (lines.size() < MAX_NAMED) {
+      lines.add(line);
+    } else {
+      unnamed++;
     }
+  }
+
+  /** Returns text from the export as one short line without secrets or control characters. */
+  private static String printable(String text) {
+    String line = Usernames.cut(text, MAX_LINE).replaceAll("[\\p{Cc}\\p{Cs}]", " ");
+    return URL.matcher(line).replaceAll("$1$2");
+  }
+
+  /** Returns the first skipped record of each reason, for an error message. */
+  String examples() {
+    return named.values().stream()
+        .map(lines -> " Skipped: " + lines.getFirst() + ".")
+        .collect(Collectors.joining());
+  }
+
+  public List<String> notes() {
+    return List.copyOf(notes);
   }
 
   public long count(Kind kind, End end) {
@@ -116,9 +166,15 @@ public final class Report {
     return lines;
   }
 
-  /** Each that was left out or failed, with its place and why; the first thousand. */
+  /** Returns the notes, then the first skipped records of each reason. */
   public List<String> named() {
-    return List.copyOf(named);
+    List<String> lines = new ArrayList<>(notes);
+    named.values().forEach(lines::addAll);
+    if (unnamed > 0) {
+      lines.add(
+          "%,d more records were skipped. The import command lists them all.".formatted(unnamed));
+    }
+    return lines;
   }
 
   /** For the page: what became of how many, and the first that did not come. */
@@ -133,8 +189,7 @@ public final class Report {
       counted.put(kind.name().toLowerCase(Locale.ROOT), ends);
     }
     try {
-      return JSON.writeValueAsString(
-          Map.of("counted", counted, "named", named.subList(0, Math.min(named.size(), SHOWN))));
+      return JSON.writeValueAsString(Map.of("counted", counted, "named", named()));
     } catch (JsonProcessingException e) {
       throw new IllegalStateException(e);
     }

@@ -1,27 +1,27 @@
 package io.kodama.imports;
 
+import io.kodama.imports.MessageDetails.Planned;
 import io.kodama.imports.Report.End;
 import io.kodama.imports.Report.Kind;
-import io.kodama.imports.SourceMessage.SourceReaction;
+import io.kodama.imports.Source.LeftOut;
 import io.kodama.message.Attachment;
 import io.kodama.message.Draft;
 import io.kodama.message.FileId;
+import io.kodama.message.Mention;
 import io.kodama.message.Message;
 import io.kodama.message.MessageText;
 import io.kodama.message.Placement;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
-import io.kodama.message.VisibleText;
 import io.kodama.store.AppendOutcome;
-import io.kodama.store.ChangeStore;
-import io.kodama.store.ChangeStore.Change;
-import io.kodama.store.ChangeStore.Wanted;
+import io.kodama.store.ImportStore.References;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,6 +40,9 @@ final class RoomWriter {
 
   private static final int AT_ONCE = 1_000;
 
+  /** A batch also ends at about this many bytes. */
+  private static final int MAX_BATCH = 8 << 20;
+
   /** Where there was a file alone, and nothing of it came along. */
   static final String LOST = "[file]";
 
@@ -49,13 +52,17 @@ final class RoomWriter {
   private final Report report;
   private final String place;
   private final MessageFiles files;
+  private final MessageDetails details;
+  private final RoomMentions mentions;
+  private final Set<String> authors = new LinkedHashSet<>();
   private final @Nullable RoomId room;
   private final boolean isOurs;
   private final boolean isInUse;
   private final Set<UserId> writers = new HashSet<>();
-  private final List<Item> waiting = new ArrayList<>();
+  private final Map<UUID, Item> waiting = new LinkedHashMap<>();
   private final Map<String, Integer> sameTime = new HashMap<>();
   private long time = Long.MIN_VALUE;
+  private long waitingSize;
 
   /** The newest message in a room that is ours. */
   private long newest;
@@ -80,30 +87,30 @@ final class RoomWriter {
     }
   }
 
-  /**
-   * @param place the id of the room where it comes from
-   */
   RoomWriter(
       Importer.Ports ports,
       Source source,
       Accounts accounts,
       Report report,
-      String place,
-      Rooms.Place home) {
+      SourceRoom from,
+      Rooms.Place home,
+      MessageFiles files) {
     this.ports = ports;
     this.source = source;
     this.accounts = accounts;
     this.report = report;
-    this.place = place;
-    this.files = new MessageFiles(ports, source, report, place);
+    this.place = from.id();
+    this.files = files;
+    this.details = new MessageDetails(ports, accounts, report, home.name());
+    this.mentions = new RoomMentions(accounts, from);
     this.room = home.id();
     this.isOurs = home.isOurs();
     this.isInUse = home.isInUse();
   }
 
-  /** Those who wrote here. */
-  Set<UserId> writers() {
-    return writers;
+  /** Returns the source ids of the authors. */
+  Set<String> authors() {
+    return authors;
   }
 
   void add(SourceMessage message) throws IOException {
@@ -112,13 +119,18 @@ final class RoomWriter {
       sameTime.clear();
     }
     int number = sameTime.merge(message.id(), 1, Integer::sum);
-    if (waiting.size() >= AT_ONCE) {
+    if (waiting.size() >= AT_ONCE || waitingSize >= MAX_BATCH) {
       flush();
     }
+    authors.add(message.author());
+    waitingSize += message.size();
     UUID root = message.thread() == null ? null : id(message.thread(), 1);
     SourceMessage.Own own = message.own();
     UUID quoted = own == null || own.quote() == null ? null : id(own.quote(), 1);
-    waiting.add(new Item(id(message.id(), number), root, quoted, message));
+    Item item = new Item(id(message.id(), number), root, quoted, message);
+    if (waiting.putIfAbsent(item.id(), item) != null) {
+      report.leftOut(Kind.MESSAGES, LeftOut.DUPLICATE, details.nameOf(message));
+    }
   }
 
   private UUID id(String message, int number) {
@@ -133,7 +145,7 @@ final class RoomWriter {
       return;
     }
     Set<UUID> asked = new LinkedHashSet<>();
-    for (Item item : waiting) {
+    for (Item item : waiting.values()) {
       asked.add(item.id());
       item.needed().forEach(asked::add);
       MessageFiles.parts(item).forEach(asked::add);
@@ -141,9 +153,18 @@ final class RoomWriter {
     Map<UUID, Long> known = room == null ? Map.of() : ports.imports().knownMessages(room, asked);
     List<Item> news = new ArrayList<>();
     List<Item> there = new ArrayList<>();
-    for (Item item : waiting) {
+    List<Planned> changes = new ArrayList<>();
+    for (Item item : waiting.values()) {
       boolean isThere = known.containsKey(item.id());
-      count(item.message(), isThere ? End.THERE_ALREADY : End.IMPORTED);
+      End end = isThere ? End.THERE_ALREADY : End.IMPORTED;
+      report.add(Kind.MESSAGES, end);
+      List<Planned> planned = details.plan(item, end);
+      if (!isThere) {
+        changes.addAll(planned);
+      }
+      if (item.root() != null) {
+        report.add(Kind.REPLIES, end);
+      }
       (isThere ? there : news).add(item);
     }
     files.announce(news);
@@ -151,63 +172,71 @@ final class RoomWriter {
       files.complete(room, there, known, this::author);
     }
     if (!ports.isTrial() && !news.isEmpty()) {
-      store(Objects.requireNonNull(room), news, new HashMap<>(known));
+      store(Objects.requireNonNull(room), news, new HashMap<>(known), changes);
     }
     waiting.clear();
-  }
-
-  private void count(SourceMessage message, End end) {
-    report.add(Kind.MESSAGES, end);
-    if (message.thread() != null) {
-      report.add(Kind.REPLIES, end);
-    }
-    if (message.editedMillis() > 0) {
-      report.add(Kind.EDITED, end);
-    }
-    if (message.pinned()) {
-      report.add(Kind.PINNED, end);
-    }
-    report.add(Kind.REACTIONS, end, message.reactions().size());
+    waitingSize = 0;
   }
 
   /**
    * An answer needs the place of the message that begins its thread: in a room that is ours it is
    * known before, elsewhere the answer waits until that message is stored.
    */
-  private void store(RoomId home, List<Item> news, Map<UUID, Long> places) throws IOException {
+  private void store(RoomId home, List<Item> news, Map<UUID, Long> places, List<Planned> changes)
+      throws IOException {
     admit(home, news);
     Map<UUID, Long> stored = new LinkedHashMap<>();
-    List<Draft> drafts = new ArrayList<>();
+    Map<Draft, SourceMessage> drafts = new LinkedHashMap<>();
     Set<UUID> drafted = new HashSet<>();
     for (Item item : news) {
-      if (isOurs) {
-        places.put(item.id(), newest + drafts.size() + 1);
-      } else if (item.needed().anyMatch(drafted::contains)) {
-        append(drafts, stored);
+      if (!isOurs && item.needed().anyMatch(drafted::contains)) {
+        append(home, drafts, stored);
         places.putAll(stored);
         drafts.clear();
         drafted.clear();
       }
-      drafts.addAll(drafts(home, item, places));
+      long seq = newest + drafts.size() + 1;
+      drafts(home, item, places).forEach(draft -> drafts.put(draft, item.message()));
       drafted.add(item.id());
+      if (isOurs) {
+        places.put(item.id(), seq);
+      }
     }
-    append(drafts, stored);
+    append(home, drafts, stored);
     newest += drafts.size();
     if (isOurs && !stored.containsValue(newest)) {
       throw new IOException("somebody else wrote in a room that nobody is in: " + home);
     }
-    decorate(home, news, stored);
+    details.apply(home, news, changes, stored);
     ports.imports().rememberMessages(home, stored);
   }
 
-  private void append(List<Draft> drafts, Map<UUID, Long> stored) throws IOException {
-    for (AppendOutcome outcome : ports.messages().append(drafts)) {
-      switch (outcome) {
-        case AppendOutcome.Stored(var message, _) -> stored.put(message.clientId(), message.seq());
-        case AppendOutcome.Duplicate(var message) -> stored.put(message.clientId(), message.seq());
-        case AppendOutcome.NotMember(Draft draft) ->
-            throw new IOException("the room was deleted meanwhile: " + draft.roomId());
+  /** Stores messages, and restores the mentions and quotes that the store does not resolve. */
+  private void append(RoomId home, Map<Draft, SourceMessage> drafts, Map<UUID, Long> stored)
+      throws IOException {
+    Iterator<AppendOutcome> outcomes =
+        ports.messages().append(List.copyOf(drafts.keySet())).iterator();
+    List<References> missing = new ArrayList<>();
+    for (Map.Entry<Draft, SourceMessage> draft : drafts.entrySet()) {
+      Message message =
+          switch (outcomes.next()) {
+            case AppendOutcome.Stored(var one, _) -> one;
+            case AppendOutcome.Duplicate(var one) -> one;
+            case AppendOutcome.NotMember _ ->
+                throw new IOException("the room was deleted meanwhile: " + home);
+          };
+      stored.put(message.clientId(), message.seq());
+      List<Mention> wanted = mentions.in(message, draft.getValue());
+      Long quote = draft.getKey().placement().quoteSeq();
+      boolean isComplete =
+          wanted.equals(message.mentions())
+              && Objects.equals(quote, message.placement().quoteSeq());
+      if (!isComplete && !message.isDeleted()) {
+        missing.add(new References(message.seq(), wanted, quote));
       }
+    }
+    if (!missing.isEmpty()) {
+      ports.imports().setReferences(home, missing);
     }
   }
 
@@ -232,22 +261,24 @@ final class RoomWriter {
     SourceMessage message = item.message();
     Long thread = item.root() == null ? null : places.get(item.root());
     Long quoted = item.quoted() == null ? null : places.get(item.quoted());
-    Placement placement = new Placement(quoted, thread, message.inRoom(), isInUse);
-    String type = type(message.own());
+    if (thread == null && item.root() != null) {
+      report.changed(LeftOut.NO_THREAD, details.nameOf(message));
+    }
+    SourceMessage.Own own = message.own();
+    boolean isQuiet = isInUse || (own != null && own.quiet());
+    Placement placement = new Placement(quoted, thread, message.inRoom(), isQuiet);
+    String text =
+        own == null ? NamedPeople.settle(message.text(), accounts::username) : message.text();
+    String type = type(own, text);
     List<FileId> files = this.files.receive(home, author(message), item);
-    String text = NamedPeople.settle(message.text(), accounts::username);
-    if (files.isEmpty() && VisibleText.isBlank(text)) {
+    if (files.isEmpty() && MessageText.isBlank(type, text)) {
       text = LOST;
     }
     List<Draft> drafts = new ArrayList<>();
     int from = 0;
     int taken = 0;
     while (from < text.length() || taken < files.size()) {
-      int left = text.codePointCount(from, text.length());
-      int to =
-          left <= MessageText.MAX_CODE_POINTS || !type.equals(MessageText.DEFAULT_TYPE)
-              ? text.length()
-              : text.offsetByCodePoints(from, MessageText.MAX_CODE_POINTS);
+      int to = type.equals(MessageText.DEFAULT_TYPE) ? endOfPart(text, from) : text.length();
       int next = Math.min(files.size(), taken + Attachment.MAX_IN_MESSAGE);
       String part = text.substring(from, to);
       drafts.add(
@@ -260,63 +291,29 @@ final class RoomWriter {
               Instant.ofEpochMilli(message.atMillis()),
               null,
               placement,
-              files.subList(taken, next)));
+              files.subList(taken, next),
+              own == null || !drafts.isEmpty() ? List.of() : own.buttons()));
       from = to;
       taken = next;
     }
     return drafts;
   }
 
-  private static String type(SourceMessage.@Nullable Own own) {
-    return own == null || MessageText.isReserved(own.type())
-        ? MessageText.DEFAULT_TYPE
-        : own.type();
+  private static int endOfPart(String text, int from) {
+    int to = from;
+    for (int count = 0; count < MessageText.MAX_CODE_POINTS && to < text.length(); count++) {
+      to += Character.charCount(text.codePointAt(to));
+    }
+    return to;
   }
 
-  /** What became of messages after they were sent. */
-  private void decorate(RoomId home, List<Item> news, Map<UUID, Long> seqs) {
-    Map<Long, Instant> edited = new LinkedHashMap<>();
-    List<Wanted> changes = new ArrayList<>();
-    news.forEach(
-        item -> {
-          SourceMessage message = item.message();
-          long seq = Objects.requireNonNull(seqs.get(item.id()));
-          if (message.editedMillis() > 0) {
-            edited.put(seq, Instant.ofEpochMilli(message.editedMillis()));
-          }
-          if (message.own() != null && message.own().isDeleted()) {
-            changes.add(change(home, seq, author(message), new Change.Delete(), message));
-            return;
-          }
-          if (message.pinned()) {
-            changes.add(change(home, seq, author(message), new Change.Pin(true), message));
-          }
-          for (SourceReaction reaction : message.reactions()) {
-            UserId user = accounts.of(reaction.user());
-            Reactions.of(reaction.name())
-                .filter(text -> user != null)
-                .ifPresent(
-                    text ->
-                        changes.add(
-                            change(
-                                home,
-                                seq,
-                                Objects.requireNonNull(user),
-                                new Change.React(text, true),
-                                message)));
-          }
-        });
-    if (!edited.isEmpty()) {
-      ports.imports().markEdited(home, edited);
-    }
-    for (int from = 0; from < changes.size(); from += AT_ONCE) {
-      ports.changes().apply(changes.subList(from, Math.min(changes.size(), from + AT_ONCE)));
-    }
-  }
-
-  private static Wanted change(
-      RoomId home, long seq, UserId user, ChangeStore.Change change, SourceMessage message) {
-    return new Wanted(
-        home, seq, user, change, true, Instant.EPOCH, Instant.ofEpochMilli(message.atMillis()));
+  /** Content that is not valid for its custom type is imported as text. */
+  private static String type(SourceMessage.@Nullable Own own, String content) {
+    boolean isCustom =
+        own != null
+            && MessageText.isType(own.type())
+            && !MessageText.isReserved(own.type())
+            && MessageText.check(own.type(), content) == MessageText.Check.OK;
+    return own != null && isCustom ? own.type() : MessageText.DEFAULT_TYPE;
   }
 }

@@ -1,16 +1,29 @@
 package io.kodama.imports;
 
+import io.kodama.imports.Report.End;
+import io.kodama.imports.Report.Kind;
+import io.kodama.imports.Source.LeftOut;
+import io.kodama.message.Role;
 import io.kodama.message.RoomId;
 import io.kodama.message.RoomType;
 import io.kodama.message.UserId;
 import io.kodama.message.VisibleText;
+import io.kodama.store.Actor;
+import io.kodama.store.ImportStore.Seat;
 import io.kodama.store.RoomHead;
 import io.kodama.store.RoomStore.NewRoom;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +36,12 @@ final class Rooms {
 
   private final Importer.Ports ports;
   private final Accounts accounts;
-  private final Map<String, SourcePerson> people;
+  private final Report report;
 
-  Rooms(Importer.Ports ports, Accounts accounts, Map<String, SourcePerson> people) {
+  Rooms(Importer.Ports ports, Accounts accounts, Report report) {
     this.ports = ports;
     this.accounts = accounts;
-    this.people = people;
+    this.report = report;
   }
 
   /**
@@ -39,32 +52,75 @@ final class Rooms {
    * @param isOurs whether it was made for this import, so that nothing but this can stand in it
    * @param isInUse whether people are in it, who are not to hear of what comes
    * @param before the newest message that was there
+   * @param name identifies the room in the report
    */
-  record Place(@Nullable RoomId id, boolean isNew, boolean isOurs, boolean isInUse, long before) {}
+  record Place(
+      @Nullable RoomId id,
+      boolean isNew,
+      boolean isOurs,
+      boolean isInUse,
+      long before,
+      String name) {}
 
   /**
    * @param known its id here; null when it never came
    * @param sinceMillis when it began, for a new one
    */
   Place find(SourceRoom room, @Nullable Long known, long sinceMillis) {
+    String label = label(room);
+    boolean isNew = known == null || !ports.imports().isOpen(new RoomId(known));
+    report.add(Kind.ROOMS, isNew ? End.IMPORTED : End.THERE_ALREADY);
+    reportSkipped(room, label);
     if (ports.isTrial()) {
-      boolean isNew = known == null || !ports.imports().isOpen(new RoomId(known));
-      return new Place(known == null ? null : new RoomId(known), isNew, false, false, 0);
+      return new Place(known == null ? null : new RoomId(known), isNew, false, false, 0, label);
     }
     RoomId id = known == null ? make(room, sinceMillis) : new RoomId(known);
-    boolean isNew = known == null || !ports.imports().isOpen(id);
     long before = ports.messages().heads(List.of(id)).getOrDefault(id, RoomHead.START).seq();
     boolean isInUse = ports.imports().isInUse(id);
     if (!isNew) {
       ports.imports().join(id, members(room));
+    } else if (room.own() != null) {
+      configure(id, room.own(), isInUse, label);
     }
-    return new Place(id, isNew, known == null && before == 0 && !isInUse, isInUse, before);
+    return new Place(id, isNew, known == null && before == 0 && !isInUse, isInUse, before, label);
+  }
+
+  private void reportSkipped(SourceRoom room, String label) {
+    if (!room.description().isEmpty()) {
+      report.leftOut(
+          Kind.OTHER,
+          LeftOut.UNSUPPORTED,
+          "the topic of %s (\"%s\")".formatted(label, room.description()));
+    }
+    for (String member : room.members()) {
+      if (accounts.person(member) == null) {
+        report.leftOut(
+            Kind.OTHER,
+            LeftOut.UNKNOWN_USER,
+            "the membership of %s in %s".formatted(Contents.local(member), label));
+      }
+    }
+  }
+
+  /** An existing direct room keeps its settings: a retention period would delete its messages. */
+  private void configure(RoomId id, SourceRoom.Own own, boolean isInUse, String label) {
+    Integer days = own.retentionDays();
+    if (isInUse && (days != null || own.eventsFrom() != null)) {
+      report.note("The existing room %s keeps its own settings.".formatted(label));
+      return;
+    }
+    if (days != null) {
+      ports.retention().setRule(id, OptionalInt.of(days), Actor.OPERATOR, ports.clock().instant());
+    }
+    if (own.eventsFrom() != null) {
+      ports.rooms().choosePublishers(id, own.eventsFrom());
+    }
   }
 
   /**
-   * @param writers those who wrote there, who are in it when nobody else is said to be
+   * @param authors become the members if the export of another product lists none
    */
-  void finish(Place place, SourceRoom room, Set<UserId> writers) {
+  void finish(Place place, SourceRoom room, Set<String> authors) {
     RoomId id = place.id();
     if (ports.isTrial() || id == null) {
       return;
@@ -73,18 +129,39 @@ final class Rooms {
       ports.imports().readOn(id, place.before());
       return;
     }
-    Set<UserId> members = members(room);
-    if (room.members().isEmpty()) {
-      members.addAll(writers);
+    SourceRoom.Own own = room.own();
+    Collection<String> members = room.members().isEmpty() && own == null ? authors : room.members();
+    String owner = own == null ? owner(room, members) : room.creator();
+    Map<UserId, Seat> seats = new LinkedHashMap<>();
+    for (String member : members) {
+      UserId user = accounts.of(member);
+      Role role =
+          member.equals(owner)
+              ? Role.OWNER
+              : room.admins().contains(member) ? Role.ADMIN : Role.MEMBER;
+      long joined = own == null ? 0 : own.joinedMillis().getOrDefault(member, 0L);
+      if (user != null) {
+        seats.merge(
+            user,
+            new Seat(user, role, Contents.isTime(joined) ? Instant.ofEpochMilli(joined) : null),
+            BinaryOperator.maxBy(Comparator.comparing(Seat::role)));
+      }
     }
-    UserId creator = room.creator() == null ? null : accounts.of(room.creator());
-    UserId owner =
-        creator != null && members.contains(creator)
-            ? creator
-            : members.stream().findFirst().orElse(null);
-    ports
-        .imports()
-        .open(id, members, owner, room.archived() && !place.isInUse(), ports.clock().instant());
+    boolean isArchived = room.archived() && !place.isInUse();
+    ports.imports().open(id, seats.values(), isArchived, ports.clock().instant());
+  }
+
+  /** Prefers active users, then the creator, then room admins. Bots and guests own no room. */
+  private @Nullable String owner(SourceRoom room, Collection<String> members) {
+    return members.stream()
+        .flatMap(member -> Stream.ofNullable(accounts.person(member)))
+        .filter(person -> person.type() == SourcePerson.Type.MEMBER)
+        .min(
+            Comparator.comparing((SourcePerson person) -> !person.isActive())
+                .thenComparing(person -> !person.id().equals(room.creator()))
+                .thenComparing(person -> !room.admins().contains(person.id())))
+        .map(SourcePerson::id)
+        .orElse(null);
   }
 
   private Set<UserId> members(SourceRoom room) {
@@ -107,6 +184,7 @@ final class Rooms {
           case GROUP -> RoomType.GROUP;
           case DIRECT -> pair.size() == 2 ? RoomType.DIRECT : RoomType.GROUP;
         };
+    long created = room.own() == null ? 0 : room.own().createdMillis();
     return ports
         .imports()
         .makeRoom(
@@ -117,19 +195,29 @@ final class Rooms {
                 type == RoomType.DIRECT ? null : name(room),
                 null,
                 pair,
-                Instant.ofEpochMilli(sinceMillis)));
+                Instant.ofEpochMilli(Contents.isTime(created) ? created : sinceMillis)));
   }
 
   /** Notes to oneself are called by who writes them. */
   private @Nullable String name(SourceRoom room) {
-    SourcePerson only = room.members().size() == 1 ? people.get(room.members().getFirst()) : null;
+    boolean isNotes = room.own() == null && room.members().size() == 1;
+    SourcePerson only = isNotes ? accounts.person(room.members().getFirst()) : null;
     String own = room.name() == null && only != null ? only.name() : room.name();
-    String name = own == null ? "" : VisibleText.name(own.replaceAll("\\p{Cntrl}", " "));
+    String name = own == null ? "" : VisibleText.name(own.replaceAll("\\p{Cc}", " "));
     if (VisibleText.isBlank(name)) {
       return room.kind() == SourceRoom.Kind.CHANNEL ? "channel" : null;
     }
-    return name.codePointCount(0, name.length()) <= MAX_NAME
-        ? name
-        : name.substring(0, name.offsetByCodePoints(0, MAX_NAME));
+    return Usernames.cut(name, MAX_NAME);
+  }
+
+  private String label(SourceRoom room) {
+    String name = name(room);
+    return name != null
+        ? "#" + name
+        : room.members().stream()
+            .flatMap(member -> Stream.ofNullable(accounts.person(member)))
+            .limit(5)
+            .map(person -> Usernames.cut(person.name(), MAX_NAME))
+            .collect(Collectors.joining(", ", "the conversation of ", ""));
   }
 }

@@ -1,9 +1,11 @@
 package io.kodama.imports;
 
+import io.kodama.config.TeamChoices;
 import io.kodama.imports.SourceMessage.SourceFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** An export of some chat, read from its beginning to its end. One thread. */
 public interface Source extends AutoCloseable {
@@ -38,6 +40,16 @@ public interface Source extends AutoCloseable {
     void emoji(SourceFile emoji);
 
     /**
+     * @param addedBy the id of the user who added it; null if unknown
+     */
+    default void emoji(SourceFile emoji, @Nullable String addedBy) {
+      emoji(emoji);
+    }
+
+    /** The team settings of another Kodama server. */
+    default void settings(TeamChoices chosen) {}
+
+    /**
      * Counts and names a record that is not imported.
      *
      * @param kind the row of the report that counts it
@@ -68,6 +80,10 @@ public interface Source extends AutoCloseable {
     BROKEN("cannot be parsed"),
     UNKNOWN_TYPE("has an unknown type"),
     UNSUPPORTED("has no equivalent in Kodama"),
+    NOT_IMPORTED("is not imported"),
+    UNKNOWN_USER("belongs to a user who is not in the export"),
+    OVER_LIMIT("exceeds the limit of 100 pins in a room or 20 different reactions to a message"),
+    NO_THREAD("is imported outside its thread, whose first message is not in the export"),
     TOO_LONG("is longer than the limit for one line"),
     EMPTY("is empty"),
     DUPLICATE("is a duplicate"),
@@ -83,6 +99,14 @@ public interface Source extends AutoCloseable {
 
     LeftOut(String words) {
       this.words = words;
+    }
+
+    /** Returns whether the record may hold content that the source failed to understand. */
+    boolean isUnreadable() {
+      return switch (this) {
+        case NO_TIME, CUT_OFF, BROKEN, UNKNOWN_TYPE, TOO_LONG -> true;
+        default -> false;
+      };
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.kodama.imports;
 
 import io.kodama.imports.Source.LeftOut;
+import io.kodama.message.Button;
 import io.kodama.message.Message;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -64,18 +65,45 @@ public record SourceMessage(
         null);
   }
 
+  /** Returns a rough size in memory, in bytes. */
+  long size() {
+    long size = text.length();
+    for (SourceReaction reaction : reactions) {
+      size += 100 + reaction.name().length() + reaction.user().length();
+    }
+    for (SourceFile file : files) {
+      size += 100 + file.toString().length();
+    }
+    return own == null ? size : size + own.toString().length();
+  }
+
   /**
    * What only messages of another Kodama have.
    *
    * @param type the message's
    * @param quote the id of the message that it quotes; null for none
+   * @param pinnedMillis 0 if unknown
+   * @param mentions null if the export does not list them
    */
-  public record Own(String type, @Nullable String quote) {
+  public record Own(
+      String type,
+      @Nullable String quote,
+      boolean quiet,
+      long pinnedMillis,
+      @Nullable List<SourceMention> mentions,
+      List<Button> buttons) {
 
     boolean isDeleted() {
       return type.equals(Message.DELETED_TYPE);
     }
   }
+
+  /**
+   * A mention, by code points in the text.
+   *
+   * @param user null for everyone
+   */
+  public record SourceMention(int from, int to, @Nullable String user) {}
 
   /**
    * @param name between colons or not, or an emoji
@@ -93,9 +121,9 @@ public record SourceMessage(
       return url == null ? LeftOut.FILE_GONE : LeftOut.FILE_ELSEWHERE;
     }
 
-    /** A name of it, and where it was. */
+    /** Returns the name with the URL, but without the query, which can hold a download token. */
     String shown(String called) {
-      return url == null ? called : called + " (" + url + ")";
+      return url == null ? called : called + " (" + url.split("[?#]", 2)[0] + ")";
     }
   }
 }

@@ -1,7 +1,10 @@
 package io.kodama.imports;
 
+import io.kodama.message.EventsFrom;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param name null for one that is called by its people
  * @param members ids of people; writers who are not among them are not let in
  * @param description the topic and purpose; empty for none
+ * @param own null unless the source is Kodama
  */
 public record SourceRoom(
     String id,
@@ -19,7 +23,28 @@ public record SourceRoom(
     List<String> members,
     @Nullable String creator,
     boolean archived,
-    String description) {
+    String description,
+    Set<String> admins,
+    @Nullable Own own) {
+
+  /**
+   * What only a Kodama export has.
+   *
+   * @param createdMillis 0 if unknown
+   * @param joinedMillis by member id
+   * @param retentionDays null if the team's setting applies
+   * @param eventsFrom null for the default
+   */
+  public record Own(
+      long createdMillis,
+      Map<String, Long> joinedMillis,
+      @Nullable Integer retentionDays,
+      @Nullable EventsFrom eventsFrom) {}
+
+  /** Returns this room with room admins, who must also be members. */
+  public SourceRoom withAdmins(Set<String> ids) {
+    return new SourceRoom(id, kind, name, members, creator, archived, description, ids, own);
+  }
 
   /** Creates a room without a description. */
   public SourceRoom(
@@ -29,7 +54,7 @@ public record SourceRoom(
       List<String> members,
       @Nullable String creator,
       boolean archived) {
-    this(id, kind, name, members, creator, archived, "");
+    this(id, kind, name, members, creator, archived, "", Set.of(), null);
   }
 
   /** Returns this room with a description: its distinct, non-blank parts, one on each line. */
@@ -40,7 +65,7 @@ public record SourceRoom(
             .filter(part -> !part.isEmpty())
             .distinct()
             .collect(Collectors.joining("\n"));
-    return new SourceRoom(id, kind, name, members, creator, archived, text);
+    return new SourceRoom(id, kind, name, members, creator, archived, text, admins, own);
   }
 
   /** Who may come. */

@@ -6,7 +6,6 @@ import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.PriorityQueue;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,11 +41,14 @@ final class Spool implements AutoCloseable {
   private int bytes;
   private long told;
 
-  private record Line(int room, long order, long told, String message) {
+  /**
+   * @param message is read once, before the next line of the same run
+   */
+  private record Line(int room, long order, long told, Supplier<String> message) {
 
     SourceMessage read() {
       try {
-        return JSON.readValue(message, SourceMessage.class);
+        return JSON.readValue(message.get(), SourceMessage.class);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -53,9 +56,14 @@ final class Spool implements AutoCloseable {
   }
 
   void add(SourceMessage message) throws IOException {
+    if (message.size() > JsonRecords.MAX_LENGTH) {
+      throw new ImportLimitException(
+          "Message %s is longer than %,d characters. Remove or shorten it and import again."
+              .formatted(message.id(), JsonRecords.MAX_LENGTH));
+    }
     String text = JSON.writeValueAsString(message);
     int room = rooms.computeIfAbsent(message.room(), id -> rooms.size());
-    lines.add(new Line(room, message.order(), told, text));
+    lines.add(new Line(room, message.order(), told, () -> text));
     told++;
     bytes += 2 * text.length() + 64;
     if (bytes > MOST_BYTES) {
@@ -77,7 +85,7 @@ final class Spool implements AutoCloseable {
       out.writeInt(line.room());
       out.writeLong(line.order());
       out.writeLong(line.told());
-      byte[] message = line.message().getBytes(StandardCharsets.UTF_8);
+      byte[] message = line.message().get().getBytes(StandardCharsets.UTF_8);
       out.writeInt(message.length);
       out.write(message);
     }
@@ -138,56 +146,47 @@ final class Spool implements AutoCloseable {
     }
   }
 
-  /** Those that wait in a file. */
+  /** The lines of one file. Only their keys are read ahead, however long the messages are. */
   private static final class Laid implements Iterator<Line> {
 
     private final DataInputStream in;
-    private @Nullable Line next;
+    private long bytesLeft;
 
     Laid(FileChannel file) throws IOException {
+      bytesLeft = file.size();
       in =
           new DataInputStream(
               new BufferedInputStream(Channels.newInputStream(file.position(0)), 1 << 16));
-      next = read();
-    }
-
-    private @Nullable Line read() {
-      try {
-        int room = in.readInt();
-        long order = in.readLong();
-        long told = in.readLong();
-        return new Line(
-            room, order, told, new String(in.readNBytes(in.readInt()), StandardCharsets.UTF_8));
-      } catch (EOFException e) {
-        close();
-        return null;
-      } catch (IOException e) {
-        close();
-        throw new UncheckedIOException(e);
-      }
-    }
-
-    private void close() {
-      try {
-        in.close();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
     }
 
     @Override
     public boolean hasNext() {
-      return next != null;
+      return bytesLeft > 0;
     }
 
     @Override
     public Line next() {
-      Line line = next;
-      if (line == null) {
+      if (!hasNext()) {
         throw new NoSuchElementException();
       }
-      next = read();
-      return line;
+      try {
+        return new Line(in.readInt(), in.readLong(), in.readLong(), this::message);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    private String message() {
+      try {
+        byte[] message = in.readNBytes(in.readInt());
+        bytesLeft -= 2 * Integer.BYTES + 2 * Long.BYTES + message.length;
+        if (bytesLeft == 0) {
+          in.close();
+        }
+        return new String(message, StandardCharsets.UTF_8);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
   }
 

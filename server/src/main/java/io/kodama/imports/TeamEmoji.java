@@ -11,7 +11,6 @@ import io.kodama.message.UserId;
 import io.kodama.store.EmojiStore;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -21,12 +20,14 @@ final class TeamEmoji {
   private final Importer.Ports ports;
   private final Source source;
   private final Report report;
+  private final Accounts accounts;
   private final EmojiMaker maker;
 
   /** Nobody who is here added them. */
   private final UserId nobody;
 
-  TeamEmoji(Importer.Ports ports, Source source, Report report) {
+  TeamEmoji(Importer.Ports ports, Source source, Report report, Accounts accounts) {
+    this.accounts = accounts;
     this.ports = ports;
     this.source = source;
     this.report = report;
@@ -34,11 +35,8 @@ final class TeamEmoji {
     this.nobody = new UserId(ports.ids().getAsLong());
   }
 
-  void bring(Collection<SourceFile> all) {
-    all.forEach(this::bring);
-  }
-
-  private void bring(SourceFile emoji) {
+  void bring(Contents.CustomEmoji custom) {
+    SourceFile emoji = custom.image();
     String shown = ":" + emoji.name() + ":";
     Optional<EmojiName> name = EmojiName.of(emoji.name());
     if (name.isEmpty()) {
@@ -50,18 +48,19 @@ final class TeamEmoji {
     } else {
       report.add(Kind.EMOJI, End.IMPORTED);
       if (!ports.isTrial()) {
-        add(name.get(), emoji, shown);
+        UserId by = custom.addedBy() == null ? null : accounts.of(custom.addedBy());
+        add(name.get(), emoji, shown, by == null ? nobody : by);
       }
     }
   }
 
-  private void add(EmojiName name, SourceFile emoji, String shown) {
+  private void add(EmojiName name, SourceFile emoji, String shown, UserId by) {
     try (InputStream bytes = ports.files().open(source, emoji)) {
       byte[] picture = bytes.readNBytes(EmojiMaker.MAX_PICTURE + 1);
       Outcome outcome =
           picture.length > EmojiMaker.MAX_PICTURE
               ? new Outcome.TooLarge()
-              : maker.make(name, picture, nobody);
+              : maker.make(name, picture, by);
       switch (outcome) {
         case Outcome.Added _ -> {}
         case Outcome.NoPicture() ->

@@ -1,6 +1,8 @@
 package io.kodama.store;
 
 import io.kodama.message.FileId;
+import io.kodama.message.Mention;
+import io.kodama.message.Role;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import java.time.Instant;
@@ -57,11 +59,25 @@ public interface ImportStore {
   /** Who has these user names, compared as they are when somebody signs in. */
   Map<String, UserId> byName(Collection<String> usernames);
 
-  /** Gives new people their addresses. */
-  void setEmails(Map<UserId, String> emails);
+  /**
+   * The fields of a new account that {@link UserStore#createAll} does not set.
+   *
+   * @param isManagedBot whether administrators can list the bot and issue its token; false for the
+   *     account of a webhook
+   */
+  record AccountFacts(
+      UserId userId,
+      @Nullable String email,
+      boolean deactivated,
+      boolean isBot,
+      boolean isManagedBot,
+      Instant createdAt) {}
 
-  /** Keeps people from signing in until an administrator lets them. */
-  void deactivate(Collection<UserId> users);
+  /** Completes accounts that the import has just created, in one transaction. */
+  void describe(Collection<AccountFacts> accounts);
+
+  /** Returns whether any room except these has messages. */
+  boolean hasMessagesOutside(Collection<Long> roomIds);
 
   /**
    * Makes a room that nobody is in yet, and remembers where it comes from.
@@ -82,13 +98,21 @@ public interface ImportStore {
   /** Lets people have written in a room, without being in it. */
   void admitWriters(RoomId room, Collection<UserId> writers, Instant now);
 
+  /**
+   * A membership.
+   *
+   * @param joinedAt null for the creation time of the room
+   */
+  record Seat(UserId userId, Role role, @Nullable Instant joinedAt) {}
+
   /** Has people in a room that is complete, with everything read. */
-  void open(
-      RoomId room,
-      Collection<UserId> members,
-      @Nullable UserId owner,
-      boolean archived,
-      Instant now);
+  void open(RoomId room, Collection<Seat> members, boolean archived, Instant now);
+
+  /** The users that a message mentions, and the message that it quotes. */
+  record References(long seq, List<Mention> mentions, @Nullable Long quoteSeq) {}
+
+  /** Replaces the mentions and quotes of imported messages. */
+  void setReferences(RoomId room, List<References> references);
 
   /** Whoever had read up to a {@code seq} has read what came since. */
   void readOn(RoomId room, long before);

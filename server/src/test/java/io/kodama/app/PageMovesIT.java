@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.imports.Zips;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -14,7 +15,9 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
@@ -100,6 +103,45 @@ class PageMovesIT {
       assertThat(new String(call(admin, "GET", "/admin/audit", "").body(), StandardCharsets.UTF_8))
           .contains("\"rooms_exported\"");
     }
+  }
+
+  @Test
+  void shouldGiveEmailAddressesOnlyToAdministratorsAndFailAnEmptyImport() throws Exception {
+    TestServers.installation(folder);
+    try (Server server = TestServers.start(folder)) {
+      api = server.url() + "/api/v1";
+      String admin = register("ann");
+      String member = register("ben");
+      String export =
+          """
+          {"type":"channel","channel":{"team":"a","name":"all","type":"O"}}
+          {"type":"user","user":{"username":"yuzu","email":"yuzu@private.example","teams":[{"name":"a","channels":[{"name":"all"}]}]}}
+          """;
+      assertThat(bring(admin, "", export).get("state").textValue()).isEqualTo("done");
+      assertThat(bring(admin, "", export).get("state").textValue()).as("again").isEqualTo("done");
+      assertThat(bring(admin, "", "{\"type\":\"version\"}").get("state").textValue())
+          .isEqualTo("failed");
+      String room =
+          JSON.readTree(call(member, "GET", "/channels", "").body())
+              .findValue("room_id")
+              .textValue();
+      assertThat(call(member, "POST", "/rooms/" + room + "/join", "").statusCode()).isLessThan(300);
+
+      for (String format : List.of("kodama", "mattermost")) {
+        assertThat(download(member, "/rooms/" + room + "/export?format=" + format))
+            .contains("yuzu")
+            .doesNotContain("private.example");
+        JsonNode begun =
+            JSON.readTree(call(admin, "POST", "/admin/exports?format=" + format, "").body());
+        assertThat(download("", begun.get("url").textValue().substring("/api/v1".length())))
+            .contains("yuzu@private.example");
+      }
+    }
+  }
+
+  private String download(String token, String path) throws Exception {
+    byte[] zip = call(token, "GET", path, "").body();
+    return Zips.read(Files.write(folder.resolve("download.zip"), zip)).toString();
   }
 
   @Test

@@ -305,6 +305,13 @@ class ImportCommandIT {
   }
 
   @Test
+  void shouldExitWithAnErrorWhenNothingIsRecognized() throws Exception {
+    TestServers.installation(folder);
+
+    assertThat(run(1, export("{\"type\":\"version\"}\n{\"level\":1}\n").toString())).isEmpty();
+  }
+
+  @Test
   void shouldSayWhatItCannotRead() throws Exception {
     TestServers.installation(folder);
     StringWriter err = new StringWriter();

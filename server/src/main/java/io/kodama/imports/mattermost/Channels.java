@@ -1,6 +1,7 @@
 package io.kodama.imports.mattermost;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.imports.MemoryBudget;
 import io.kodama.imports.Source.Sink;
 import io.kodama.imports.SourceRoom;
 import java.util.ArrayList;
@@ -18,12 +19,20 @@ import java.util.TreeSet;
  */
 final class Channels {
 
-  private record Channel(String team, String name, boolean isPublic, boolean isArchived) {}
+  private record Channel(
+      String team,
+      String name,
+      boolean isPublic,
+      boolean isArchived,
+      String header,
+      String purpose) {}
 
   private final Map<String, String> teams = new HashMap<>();
   private final Map<String, Channel> channels = new LinkedHashMap<>();
   private final Map<String, Set<String>> members = new HashMap<>();
   private final Map<String, Set<String>> talks = new LinkedHashMap<>();
+  private final Map<String, Set<String>> admins = new HashMap<>();
+  private final MemoryBudget budget = new MemoryBudget("channels and memberships");
 
   /** Of a channel, or of the one that a post is in. */
   static String id(JsonNode value) {
@@ -37,19 +46,26 @@ final class Channels {
 
   void addTeam(JsonNode team) {
     String name = team.path("name").asText("");
-    teams.put(name, team.path("display_name").asText(name));
+    String shown = team.path("display_name").asText(name);
+    budget.keep(name, shown);
+    teams.put(name, shown);
   }
 
   void add(JsonNode channel) {
     String name = channel.path("name").asText("");
     String shown = channel.path("display_name").asText("");
+    String header = channel.path("header").asText("");
+    String purpose = channel.path("purpose").asText("");
+    budget.keep(id(channel), name, shown, header, purpose);
     channels.put(
         id(channel),
         new Channel(
             channel.path("team").asText(""),
             shown.isBlank() ? name : shown,
             channel.path("type").asText("").equals("O"),
-            channel.path("deleted_at").asLong() > 0));
+            channel.path("deleted_at").asLong() > 0,
+            header,
+            purpose));
   }
 
   void addMember(JsonNode user) {
@@ -57,7 +73,14 @@ final class Channels {
     for (JsonNode team : user.path("teams")) {
       for (JsonNode channel : team.path("channels")) {
         String id = id(team.path("name").asText(""), channel.path("name").asText(""));
+        if (!members.containsKey(id)) {
+          budget.keep(id, id);
+        }
+        budget.keep(person);
         members.computeIfAbsent(id, any -> new LinkedHashSet<>()).add(person);
+        if (MattermostSource.hasRole(channel, "channel_admin")) {
+          admins.computeIfAbsent(id, any -> new LinkedHashSet<>()).add(person);
+        }
       }
     }
   }
@@ -71,7 +94,10 @@ final class Channels {
       }
     }
     String id = "mattermost:@" + String.join("+", people);
-    talks.putIfAbsent(id, people);
+    if (talks.putIfAbsent(id, people) == null) {
+      budget.keep(id);
+      people.forEach(budget::keep);
+    }
     return id;
   }
 
@@ -84,12 +110,14 @@ final class Channels {
           boolean isOnly = uses.getOrDefault(channel.name(), 1) == 1;
           sink.room(
               new SourceRoom(
-                  id,
-                  channel.isPublic() ? SourceRoom.Kind.CHANNEL : SourceRoom.Kind.GROUP,
-                  isOnly ? channel.name() : "%s (%s)".formatted(channel.name(), team),
-                  List.copyOf(members.getOrDefault(id, Set.of())),
-                  null,
-                  channel.isArchived()));
+                      id,
+                      channel.isPublic() ? SourceRoom.Kind.CHANNEL : SourceRoom.Kind.GROUP,
+                      isOnly ? channel.name() : "%s (%s)".formatted(channel.name(), team),
+                      List.copyOf(members.getOrDefault(id, Set.of())),
+                      null,
+                      channel.isArchived())
+                  .describedAs(channel.header(), channel.purpose())
+                  .withAdmins(admins.getOrDefault(id, Set.of())));
         });
     talks.forEach(
         (id, people) -> {

@@ -1,10 +1,8 @@
 package io.kodama.imports.mattermost;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.imports.Bundle;
-import io.kodama.imports.Lines;
+import io.kodama.imports.Report.Kind;
 import io.kodama.imports.Source;
 import io.kodama.imports.SourceMessage;
 import io.kodama.imports.SourceMessage.SourceFile;
@@ -12,26 +10,21 @@ import io.kodama.imports.SourceMessage.SourceReaction;
 import io.kodama.imports.SourcePerson;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A line for each team, channel, person and post, in whatever order. */
 public final class MattermostSource implements Source {
 
-  /** In characters: a post stands in one line with all its answers. */
-  private static final int LONGEST_LINE = 64 << 20;
-
-  /** Lines that say nothing that there is here. */
-  private static final Set<String> PASSED = Set.of("version", "role", "scheme");
+  private static final Pattern RECORD =
+      Pattern.compile(
+          "\"type\"\\s*:\\s*\"(version|team|channel|user|bot|post|direct_channel|direct_post|emoji)\"");
 
   /** Before kana, Han and Hangul, in which the family name comes first. */
   private static final int FIRST_KANA = 0x3040;
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Bundle bundle;
   private final Channels channels = new Channels();
@@ -42,11 +35,7 @@ public final class MattermostSource implements Source {
 
   /** Whether a line is one of such an export. */
   public static boolean isRecord(String line) {
-    try {
-      return line.startsWith("{") && JSON.readTree(line).path("type").isTextual();
-    } catch (JsonProcessingException e) {
-      return false;
-    }
+    return line.stripLeading().startsWith("{") && RECORD.matcher(line).find();
   }
 
   static String person(String username) {
@@ -60,44 +49,48 @@ public final class MattermostSource implements Source {
 
   @Override
   public void read(Sink sink) throws IOException {
-    try (Lines lines = new Lines(bundle.lines(), StandardCharsets.UTF_8, LONGEST_LINE)) {
-      for (String line = lines.next(); line != null; line = lines.next()) {
-        if (!line.isBlank()) {
-          tell(line, bundle.name() + ", line " + lines.number(), sink);
-        }
-      }
-    }
+    bundle.records(sink, (record, place) -> tell(record, place, sink));
     channels.tell(sink);
   }
 
-  private void tell(String line, String place, Sink sink) throws IOException {
-    JsonNode record;
-    try {
-      record = JSON.readTree(line);
-    } catch (JsonProcessingException e) {
-      sink.leftOut(LeftOut.BROKEN, place);
-      return;
-    }
+  private void tell(JsonNode record, String place, Sink sink) throws IOException {
     String type = record.path("type").asText("");
     JsonNode value = record.path(type);
-    switch (type) {
+    switch (value.isObject() || type.equals("version") ? type : "") {
+      case "version" -> {}
+      case "role", "scheme" ->
+          sink.leftOut(Kind.OTHER, LeftOut.UNSUPPORTED, place + " (" + type + ")");
       case "team" -> channels.addTeam(value);
       case "channel" -> channels.add(value);
       case "direct_channel" -> channels.addDirect(value);
       case "user" -> {
         sink.person(user(value));
         channels.addMember(value);
+        reportSkipped(value, sink);
       }
-      case "bot" -> sink.person(person(value, value.path("display_name").asText(""), null));
+      case "bot" ->
+          sink.person(
+              person(value, value.path("display_name").asText(""), null).as(SourcePerson.Type.BOT));
       case "emoji" ->
           sink.emoji(file(value.path("name").asText(""), value.path("image").asText("")));
       case "post" -> thread(Channels.id(value), value, place, sink);
       case "direct_post" -> thread(channels.addDirect(value), value, place, sink);
-      default -> {
-        if (!PASSED.contains(type)) {
-          sink.leftOut(LeftOut.UNKNOWN_TYPE, place);
-        }
-      }
+      default -> sink.leftOut(Kind.OTHER, LeftOut.UNKNOWN_TYPE, place);
+    }
+  }
+
+  /** Mattermost lists roles in one string, separated by spaces. */
+  static boolean hasRole(JsonNode holder, String role) {
+    return (" " + holder.path("roles").asText("") + " ").contains(" " + role + " ");
+  }
+
+  private static void reportSkipped(JsonNode user, Sink sink) {
+    String username = user.path("username").asText("");
+    if (hasRole(user, "system_admin")) {
+      sink.leftOut(Kind.OTHER, LeftOut.NOT_IMPORTED, "the administrator role of " + username);
+    }
+    if (!user.path("profile_image").asText("").isEmpty()) {
+      sink.leftOut(Kind.OTHER, LeftOut.NOT_IMPORTED, "the profile picture of " + username);
     }
   }
 
@@ -108,7 +101,9 @@ public final class MattermostSource implements Source {
     String full = isEastern ? last + " " + first : first + " " + last;
     String email = user.path("email").asText("");
     boolean isNone = email.isEmpty() || email.endsWith(".invalid");
-    return person(user, full.strip(), isNone ? null : email);
+    String name = full.isBlank() ? user.path("nickname").asText("") : full;
+    return person(user, name.strip(), isNone ? null : email)
+        .as(hasRole(user, "system_guest") ? SourcePerson.Type.GUEST : SourcePerson.Type.MEMBER);
   }
 
   private static SourcePerson person(JsonNode user, String name, @Nullable String email) {
@@ -152,7 +147,7 @@ public final class MattermostSource implements Source {
       sink.message(
           new SourceMessage(
               room,
-              person(user),
+              author(post, sink),
               time,
               order,
               time + "/" + user,
@@ -164,6 +159,20 @@ public final class MattermostSource implements Source {
               reactions(post),
               files));
     }
+  }
+
+  /** Mattermost stores the posts of a webhook under the user who created the webhook. */
+  private static String author(JsonNode post, Sink sink) {
+    JsonNode props = post.path("props");
+    String shown = props.path("override_username").asText("").strip();
+    boolean isBotItself = shown.isEmpty() && props.path("from_bot").asBoolean();
+    if (!props.path("from_webhook").asBoolean() || isBotItself) {
+      return person(post.path("user").asText(""));
+    }
+    String name = shown.isEmpty() ? "webhook" : shown;
+    String id = person("webhook/" + name);
+    sink.person(new SourcePerson(id, name, name, null).as(SourcePerson.Type.BOT));
+    return id;
   }
 
   private static List<SourceReaction> reactions(JsonNode post) {
@@ -186,7 +195,7 @@ public final class MattermostSource implements Source {
   }
 
   private SourceFile file(String name, String path) {
-    return new SourceFile(name, bundle.find(path).orElse(null), path.isEmpty() ? null : path);
+    return new SourceFile(name, bundle.find(path).orElse(null), null);
   }
 
   @Override

@@ -20,7 +20,6 @@ import java.util.Map.Entry;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /** See {@link ImportStore}. */
 public final class PostgresImportStore implements ImportStore {
@@ -34,7 +33,7 @@ public final class PostgresImportStore implements ImportStore {
   private static final Sql COUNT_FILES = Sql.of("imports", "count_files_of_messages");
   private static final Sql BY_EMAIL = Sql.of("imports", "accounts_by_email");
   private static final Sql BY_NAME = Sql.of("imports", "taken_names");
-  private static final Sql SET_EMAILS = Sql.of("imports", "set_emails");
+  private static final Sql DESCRIBE = Sql.of("imports", "describe_imported_accounts");
   private static final Sql MAKE_ROOM = Sql.of("imports", "make_quiet_room");
   private static final Sql ROOM_OF_PAIR = Sql.of("imports", "room_of_pair");
   private static final Sql ADMIT = Sql.of("imports", "admit_writers");
@@ -45,7 +44,8 @@ public final class PostgresImportStore implements ImportStore {
   private static final Sql IS_OPEN = Sql.of("imports", "is_open");
   private static final Sql IS_IN_USE = Sql.of("imports", "is_in_use");
   private static final Sql JOIN = Sql.of("imports", "join_room_of_import");
-  private static final Sql DEACTIVATE = Sql.of("imports", "deactivate");
+  private static final Sql HAS_OTHERS = Sql.of("imports", "has_messages_outside");
+  private static final Sql SET_REFERENCES = Sql.of("imports", "set_references");
   private static final Sql READ_ON = Sql.of("imports", "read_on");
   private static final Sql NOTE_RUN = Sql.of("imports", "note_run");
   private static final Sql FIND_RUN = Sql.of("imports", "find_run");
@@ -215,14 +215,17 @@ public final class PostgresImportStore implements ImportStore {
   }
 
   @Override
-  public void setEmails(Map<UserId, String> emails) {
-    List<Entry<UserId, String>> pairs = List.copyOf(emails.entrySet());
+  public void describe(Collection<AccountFacts> accounts) {
     database.write(
-        "set addresses of an import",
-        SET_EMAILS,
+        "describe imported accounts",
+        DESCRIBE,
         statement -> {
-          statement.setLongs("ids", pairs, pair -> pair.getKey().value());
-          statement.setTexts("emails", pairs, Entry::getValue);
+          statement.setLongs("ids", accounts, account -> account.userId().value());
+          statement.setTexts("emails", accounts, AccountFacts::email);
+          statement.setFlags("deactivated", accounts, AccountFacts::deactivated);
+          statement.setFlags("bots", accounts, AccountFacts::isBot);
+          statement.setFlags("managed", accounts, AccountFacts::isManagedBot);
+          statement.setTimes("created", accounts, AccountFacts::createdAt);
         });
   }
 
@@ -287,12 +290,14 @@ public final class PostgresImportStore implements ImportStore {
   }
 
   @Override
-  public void deactivate(Collection<UserId> users) {
-    database.write(
-        "deactivate people of an import",
-        DEACTIVATE,
-        statement -> {
-          statement.setLongs("ids", users, UserId::value);
+  public boolean hasMessagesOutside(Collection<Long> roomIds) {
+    return database.autocommit(
+        "look for messages outside an import",
+        connection -> {
+          try (Query statement = HAS_OTHERS.on(connection)) {
+            statement.setLongs("room_ids", roomIds, id -> id);
+            return statement.one(row -> row.getBoolean(1)).orElse(false);
+          }
         });
   }
 
@@ -326,19 +331,15 @@ public final class PostgresImportStore implements ImportStore {
   }
 
   @Override
-  public void open(
-      RoomId room,
-      Collection<UserId> members,
-      @Nullable UserId owner,
-      boolean archived,
-      Instant now) {
+  public void open(RoomId room, Collection<Seat> members, boolean archived, Instant now) {
     database.transact(
         "open a room of an import",
         connection -> {
           try (Query statement = OPEN.on(connection)) {
             statement.set("room_id", room.value());
-            statement.set("owner", owner == null ? 0 : owner.value());
-            statement.setLongs("user_ids", members, UserId::value);
+            statement.setLongs("user_ids", members, seat -> seat.userId().value());
+            statement.setTexts("roles", members, seat -> Rows.word(seat.role()));
+            statement.setTimes("joined", members, Seat::joinedAt);
             statement.update();
           }
           try (Query statement = COUNT.on(connection)) {
@@ -376,6 +377,22 @@ public final class PostgresImportStore implements ImportStore {
             statement.set("room_id", room.value());
             statement.setLongs("seqs", pairs, Entry::getKey);
             statement.setTimes("times", pairs, Entry::getValue);
+            return statement.update();
+          }
+        });
+  }
+
+  @Override
+  public void setReferences(RoomId room, List<References> references) {
+    database.transact(
+        "set mentions and quotes of an import",
+        connection -> {
+          keep(connection, room, references.stream().map(References::seq).toList());
+          try (Query statement = SET_REFERENCES.on(connection)) {
+            statement.set("room_id", room.value());
+            statement.setLongs("seqs", references, References::seq);
+            statement.setTexts("mentions", references, one -> MessageDetails.write(one.mentions()));
+            statement.setLongs("quotes", references, References::quoteSeq);
             return statement.update();
           }
         });

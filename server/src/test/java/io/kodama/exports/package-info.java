@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.exports;
+
+import org.jspecify.annotations.NullMarked;
