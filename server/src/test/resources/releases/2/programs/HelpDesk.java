@@ -101,8 +101,8 @@ public final class HelpDesk {
       backend.admin().sendEvents(List.of(NewEvent.of(room, "queue", "3").kept()));
       List<LiveEvent> events = new CopyOnWriteArrayList<>();
       try (Watch watch = client.watch(room, events::add)) {
-        until(() -> !events.isEmpty(), "the live event");
-        LiveEvent event = events.getFirst();
+        until(() -> events.stream().anyMatch(one -> one.name().equals("queue")), "the live event");
+        LiveEvent event = events.stream().filter(one -> one.name().equals("queue")).findFirst().orElseThrow();
         check(event.data().equals("3") && event.keep() == Keep.LAST && event.missed() == 0, "its fields");
         check(client.sendEvent(watch.roomId(), "cursor", "{\"x\":1}"), "sending a live event");
       }

@@ -81,8 +81,9 @@ async function useLiveEvents(desk: KodamaClient, widget: KodamaClient, roomId: s
   const watch = liveEvents(widget).watch(roomId, (event) => events.push(event));
   const own = liveEvents(desk).watch(roomId, () => {});
   liveEvents(desk).send(roomId, "queue", { position: 3 }, { keep: "here" });
-  await until(() => events.length > 0);
-  check(JSON.stringify(events[0]?.data) === '{"position":3}', "the live event");
+  const queue = () => events.find((event) => event.name === "queue");
+  await until(() => queue() !== undefined);
+  check(JSON.stringify(queue()?.data) === '{"position":3}', "the live event");
   watch.end();
   own.end();
 }
