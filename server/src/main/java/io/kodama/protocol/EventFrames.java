@@ -74,11 +74,27 @@ public final class EventFrames {
   }
 
   /** The same frame, which also says how many events before it were left out. */
-  public static byte[] missed(byte[] frame, int count) {
-    byte[] end = (",\"missed\":" + count + "}").getBytes(StandardCharsets.US_ASCII);
-    byte[] longer = Arrays.copyOf(frame, frame.length - 1 + end.length);
-    System.arraycopy(end, 0, longer, frame.length - 1, end.length);
-    return longer;
+  public static byte[] missed(byte[] frame, long count) {
+    return replaceEnd(frame, 1, count);
+  }
+
+  /** Adds to the number of dropped events that an event reports. */
+  public static LiveEvent addMissed(LiveEvent event, long count) {
+    int end = event.missed() == 0 ? 1 : missedField(event.missed()).length;
+    long total = event.missed() + count;
+    return event.with(replaceEnd(event.frame(), end, total), total);
+  }
+
+  private static byte[] replaceEnd(byte[] frame, int oldEndBytes, long missed) {
+    byte[] end = missedField(missed);
+    int kept = frame.length - oldEndBytes;
+    byte[] result = Arrays.copyOf(frame, kept + end.length);
+    System.arraycopy(end, 0, result, kept, end.length);
+    return result;
+  }
+
+  private static byte[] missedField(long count) {
+    return (",\"missed\":" + count + "}").getBytes(StandardCharsets.US_ASCII);
   }
 
   /** Whether a value is JSON's {@code null}. */

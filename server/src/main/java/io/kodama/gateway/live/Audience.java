@@ -95,7 +95,7 @@ final class Audience {
     }
     LiveEvent next = heard.remove();
     heardBytes -= next.frame().length;
-    return next;
+    return held.withMissed(next);
   }
 
   /**

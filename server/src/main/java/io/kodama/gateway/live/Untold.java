@@ -21,7 +21,7 @@ final class Untold {
   private final int maxPassingBytes;
   private final Map<Object, LiveEvent> waiting = new LinkedHashMap<>();
   private final Deque<Object> passing = new ArrayDeque<>();
-  private final Map<RoomId, Integer> missed = new HashMap<>(2);
+  private final Map<RoomId, Long> missed = new HashMap<>(2);
   private int passingBytes;
 
   Untold(int maxPassingBytes) {
@@ -51,7 +51,7 @@ final class Untold {
       LiveEvent oldest = waiting.remove(passing.remove());
       if (oldest != null) {
         passingBytes -= oldest.frame().length;
-        missed.merge(oldest.roomId(), 1, Integer::sum);
+        missed.merge(oldest.roomId(), 1 + oldest.missed(), Long::sum);
       }
     }
   }
@@ -66,8 +66,14 @@ final class Untold {
     }
     passing.remove();
     passingBytes -= event.frame().length;
-    Integer before = missed.remove(event.roomId());
-    return before == null ? event : event.with(EventFrames.missed(event.frame(), before));
+    return withMissed(event);
+  }
+
+  /** Adds the unreported drops of its room to an event that is about to be sent. */
+  LiveEvent withMissed(LiveEvent event) {
+    Long dropped =
+        missed.isEmpty() || event.keep() != Keep.NO ? null : missed.remove(event.roomId());
+    return dropped == null ? event : EventFrames.addMissed(event, dropped);
   }
 
   /** Drops all that waits. */
