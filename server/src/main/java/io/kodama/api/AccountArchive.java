@@ -3,6 +3,8 @@ package io.kodama.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.api.SignInRoutes.SignInView;
 import io.kodama.api.UserRoutes.Self;
+import io.kodama.message.Message;
+import io.kodama.message.Revision;
 import io.kodama.message.Role;
 import io.kodama.message.RoomId;
 import io.kodama.message.RoomType;
@@ -89,7 +91,7 @@ final class AccountArchive {
       return new RoomStay(
           stay.room().roomId(),
           stay.room().type(),
-          stay.room().name(),
+          stay.knownName(),
           stay.role(),
           stay.joinedAt(),
           stay.leftAt());
@@ -124,7 +126,9 @@ final class AccountArchive {
           "messages.json",
           () -> {
             for (Stay stay : stays) {
-              file.items(from -> store.written(stay.room(), user, from), file::withFiles);
+              file.items(
+                  from -> store.written(stay.room(), user, from),
+                  message -> file.withFiles(visible(message, stay)));
             }
           });
       file.addList(
@@ -140,6 +144,13 @@ final class AccountArchive {
       file.addList("saved.json", () -> writeSaved(file, user));
       file.addFiles(List.of(), files);
     }
+  }
+
+  /** A former member must not see the reactions, replies and pins that a message has now. */
+  private static Message visible(Message message, Stay stay) {
+    return stay.leftAt() == null
+        ? message
+        : message.with(new Revision(0, message.revision().editedAt(), null, List.of(), null));
   }
 
   private SignIns signIns(UserId user) {

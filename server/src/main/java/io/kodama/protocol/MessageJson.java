@@ -47,7 +47,7 @@ public final class MessageJson {
     if (!message.buttons().isEmpty()) {
       writeButtons(json, message.buttons());
     }
-    if (message.revision().rev() > 0) {
+    if (message.revision().rev() > 0 || message.revision().editedAt() != null) {
       writeRevision(json, message.revision());
     }
   }

@@ -34,8 +34,14 @@ public interface ArchiveStore {
 
   /**
    * @param leftAt null for who is still there
+   * @param knownName the room's current name, or its name when the user left; null if it had none
    */
-  record Stay(Room room, Role role, Instant joinedAt, @Nullable Instant leftAt) {}
+  record Stay(
+      Room room,
+      @Nullable String knownName,
+      Role role,
+      Instant joinedAt,
+      @Nullable Instant leftAt) {}
 
   /**
    * Messages of a room in their order, but for deleted ones.

@@ -182,4 +182,38 @@ class ArchiveIT {
     assertThat(api.admin().post("/admin/holds", Map.of("reason", "x", "user_id", "9")).status())
         .isEqualTo(404);
   }
+
+  @Test
+  void shouldShowAFormerMemberNothingThatHappenedAfterTheyLeft() {
+    String at = "/rooms/" + room;
+    ann.patch(at, Map.of("name", "before"));
+    write(ben, "mine");
+    ben.patch(at + "/messages/1", Map.of("content", "mine, edited"));
+    ben.post(at + "/leave");
+    ann.patch(at, Map.of("name", "secret"));
+    ann.patch(at, Map.of("name", "more secret"));
+    ann.put(at + "/messages/1/reactions/secret", "");
+    ann.put(at + "/messages/1/pin", "");
+    ann.post(
+        at + "/messages", Map.of("client_id", UUID.randomUUID(), "content", "x", "thread_seq", 1));
+    await().until(() -> ann.get(at + "/messages/1").json().has("replies"));
+
+    Archive archive = Archive.of(ben, "/users/me/archive");
+
+    assertThat(each(archive.json("rooms.json"), "name")).containsExactly("before");
+    JsonNode message = archive.json("messages.json").get(0);
+    assertThat(message.get("content").textValue()).isEqualTo("mine, edited");
+    assertThat(message.fieldNames())
+        .toIterable()
+        .contains("edited_at")
+        .doesNotContain("reactions", "replies", "pinned_at");
+    assertThat(each(Archive.of(ann, "/users/me/archive").json("rooms.json"), "name"))
+        .containsExactly("more secret");
+
+    ann.put(at + "/members/" + ben.id(), Map.of("role", "member"));
+    ben.post(at + "/leave");
+    ann.patch(at, Map.of("name", "newest"));
+    assertThat(each(Archive.of(ben, "/users/me/archive").json("rooms.json"), "name"))
+        .containsExactly("more secret");
+  }
 }

@@ -68,6 +68,7 @@ public final class PostgresArchiveStore implements ArchiveStore {
                 row ->
                     new Stay(
                         Rows.room(row),
+                        row.getString(12),
                         Rows.role(row.getString(9)),
                         Rows.instant(row, 10),
                         Rows.instantOrNull(row, 11)));
