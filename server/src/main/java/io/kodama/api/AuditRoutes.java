@@ -3,13 +3,13 @@ package io.kodama.api;
 import static io.kodama.api.Permission.ADMIN_READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.message.Times;
 import io.kodama.message.UserId;
 import io.kodama.store.AuditStore;
 import io.kodama.store.AuditStore.Entry;
 import io.kodama.store.AuditStore.Filter;
 import io.kodama.store.Slice;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -65,11 +65,15 @@ final class AuditRoutes {
 
   private static @Nullable Instant time(Call call, String name) {
     String text = call.text(name);
-    try {
-      return text == null ? null : Instant.parse(text);
-    } catch (DateTimeParseException e) {
-      throw Problem.invalid(name + " must be a time such as 2026-05-01T00:00:00Z");
+    if (text == null) {
+      return null;
     }
+    return Times.parse(text)
+        .orElseThrow(
+            () ->
+                Problem.invalid(
+                    name
+                        + " must be a time in the years 0000 to 9999, such as 2026-05-01T00:00:00Z"));
   }
 
   private Answer page(Call call) {

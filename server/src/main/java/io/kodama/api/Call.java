@@ -101,11 +101,17 @@ record Call(
     return Ids.parse(path.getOrDefault(name, "")).orElse(0L);
   }
 
-  /** A text after the question mark, at most 256 characters long. */
+  /** Returns a query parameter of at most 256 code points. */
   @Nullable String text(String name) {
+    return text(name, MAX_QUERY_TEXT);
+  }
+
+  /** Returns a query parameter of at most {@code maximum} code points. */
+  @Nullable String text(String name, int maximum) {
     String value = query.get(name);
-    if (value != null && (value.length() > MAX_QUERY_TEXT || !Json.isText(value))) {
-      throw Problem.invalid(name + " must be text of at most " + MAX_QUERY_TEXT + " characters");
+    if (value != null
+        && (value.codePointCount(0, value.length()) > maximum || !Json.isText(value))) {
+      throw Problem.invalid(name + " must be text of at most " + maximum + " characters");
     }
     return value;
   }

@@ -59,10 +59,7 @@ final class SearchRoutes {
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<List<Integer>> matches) {}
 
   private Answer search(Call call) {
-    String text = Fields.required(call.text("q"), "q");
-    if (text.length() > LONGEST) {
-      throw Problem.invalid("q has at most " + LONGEST + " characters");
-    }
+    String text = Fields.required(call.text("q", LONGEST), "q");
     SearchQuery query = QueryReader.read(text, zone(call.text("time_zone")), clock.instant());
     if (query.isEmpty()) {
       throw Problem.invalid("q holds nothing to look for");

@@ -3,6 +3,7 @@ package io.kodama.finding;
 import io.kodama.message.Folding;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
+import io.kodama.search.Phrase;
 import io.kodama.search.SearchIndex.Selection;
 import io.kodama.search.SearchQuery;
 import io.kodama.search.SearchQuery.Condition;
@@ -12,8 +13,10 @@ import io.kodama.store.SearchStore;
 import io.kodama.store.SearchStore.Place;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -27,11 +30,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class Selector {
 
+  /**
+   * The index narrows the search by at most this many phrases, which bounds its cost. {@link
+   * Finder} checks every phrase against each message that the index returns.
+   */
+  private static final int MAX_INDEX_PHRASES = 40;
+
   private static final Pattern COMMA = Pattern.compile("[,，、]");
 
   private final SearchStore store;
   private final UserId reader;
   private List<Place> rooms = List.of();
+  private final Map<String, Set<String>> namePieces = new HashMap<>();
   private final Set<RoomId> notIn = new HashSet<>();
   private final Set<UserId> notFrom = new HashSet<>();
   private final Set<Kind> has = EnumSet.noneOf(Kind.class);
@@ -62,7 +72,19 @@ final class Selector {
     }
     return Optional.of(
         new Selection(
-            where, query.phrases(), query.without(), from, notFrom, start, end, has, hasNot));
+            where,
+            first(query.phrases()),
+            first(query.without()),
+            from,
+            notFrom,
+            start,
+            end,
+            has,
+            hasNot));
+  }
+
+  private static List<Phrase> first(List<Phrase> phrases) {
+    return phrases.subList(0, Math.min(MAX_INDEX_PHRASES, phrases.size()));
   }
 
   private void add(Filter filter) {
@@ -117,7 +139,7 @@ final class Selector {
 
   private Set<RoomId> where(Predicate<Set<String>> fits) {
     return rooms.stream()
-        .filter(room -> fits.test(pieces(room.name())))
+        .filter(room -> fits.test(namePieces.computeIfAbsent(room.name(), Selector::pieces)))
         .map(Place::roomId)
         .collect(Collectors.toSet());
   }

@@ -35,7 +35,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HttpFront {
 
-  /** Longest request line and header block; an access token is under a kilobyte. */
+  /**
+   * Longest request line, and longest header block. An access token is under a kilobyte; a search
+   * of 1,000 characters takes up to 12,000 bytes when it is percent-encoded.
+   */
   private static final int MAX_HEADER_BYTES = 16 * 1024;
 
   /**
@@ -175,6 +178,7 @@ public final class HttpFront {
         .setHost(config.host())
         .setPort(config.port() == 0 ? -1 : config.port())
         .setHttp2ClearTextEnabled(false)
+        .setMaxInitialLineLength(MAX_HEADER_BYTES)
         .setMaxHeaderSize(MAX_HEADER_BYTES)
         .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
         .setIdleTimeout((int) config.idleTimeout().toMillis())

@@ -4,6 +4,7 @@ import io.kodama.message.FoldedText;
 import io.kodama.message.FoldedText.Span;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something that a message must say. Any thread.
@@ -18,21 +19,29 @@ public record Phrase(String text, boolean quoted) {
     return FoldedText.of(text).text().strip();
   }
 
-  /** A text that phrases are looked for in, folded once. */
+  /** A text that phrases are looked for in, folded once. Not thread-safe. */
   public static final class Said {
 
     private final String original;
     private final FoldedText folded;
+    private @Nullable FoldedText literal;
 
     public Said(String text) {
       this.original = text;
       this.folded = FoldedText.of(text);
     }
+
+    private FoldedText literal() {
+      if (literal == null) {
+        literal = FoldedText.literally(original);
+      }
+      return literal;
+    }
   }
 
   /** Where it stands in a text, from front to back. */
   public List<Span> in(Said said) {
-    FoldedText whole = quoted ? FoldedText.literally(said.original) : said.folded;
+    FoldedText whole = quoted ? said.literal() : said.folded;
     String wanted = quoted ? FoldedText.literally(text).text() : folded();
     String there = whole.text();
     List<Span> spans = new ArrayList<>();

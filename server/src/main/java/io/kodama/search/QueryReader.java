@@ -7,25 +7,24 @@ import io.kodama.search.SearchQuery.Kind;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reads what people type. Everything means something: a filter that does not exist, or a day that
- * is none, is a word, and a quote that is not closed ends at the end. One use, one thread.
+ * is none, is a word, and a quote that is not closed ends at the end. Repeated parts count once.
+ * One use, one thread.
  */
 public final class QueryReader {
-
-  /** More of them find nothing but cost time. */
-  private static final int MAX_PARTS = 40;
 
   private final String text;
   private final ZoneId zone;
   private final LocalDate today;
-  private final List<Phrase> phrases = new ArrayList<>();
-  private final List<Phrase> without = new ArrayList<>();
-  private final List<Filter> filters = new ArrayList<>();
+  private final Set<Phrase> phrases = new LinkedHashSet<>();
+  private final Set<Phrase> without = new LinkedHashSet<>();
+  private final Set<Filter> filters = new LinkedHashSet<>();
   private int at;
 
   private QueryReader(String text, ZoneId zone, Instant now) {
@@ -42,7 +41,7 @@ public final class QueryReader {
   }
 
   private SearchQuery read() {
-    while (skipBlanks() && phrases.size() + without.size() + filters.size() < MAX_PARTS) {
+    while (skipBlanks()) {
       boolean wanted = !takeMinus();
       if (isQuote(text.charAt(at))) {
         add(new Phrase(meant(quoted()), true), wanted);
@@ -53,7 +52,7 @@ public final class QueryReader {
         }
       }
     }
-    return new SearchQuery(phrases, without, filters);
+    return new SearchQuery(List.copyOf(phrases), List.copyOf(without), List.copyOf(filters));
   }
 
   private void add(Phrase phrase, boolean wanted) {

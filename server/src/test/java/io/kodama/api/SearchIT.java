@@ -13,6 +13,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -175,5 +177,18 @@ class SearchIT {
   })
   void shouldSayWhatIsWrong(String path, int status) {
     assertThat(ann.get(path).status()).isEqualTo(status);
+  }
+
+  @Test
+  void shouldApplyEveryWordAndFilterOfALongQuery() {
+    String words = IntStream.range(0, 150).mapToObj(i -> "w" + i).collect(Collectors.joining(" "));
+    say(ann, room, words + " last");
+    awaitFound(ann, words, words + " last");
+
+    assertThat(found(ann, words + " absent")).isEmpty();
+    assertThat(found(ann, words + " -last")).isEmpty();
+    assertThat(found(ann, words + " has:file")).isEmpty();
+    assertThat(found(ann, words.replace("w", "-x") + " -last")).isEmpty();
+    assertThat(found(ann, words + " last", "&sort=best")).hasSize(1);
   }
 }

@@ -1,7 +1,9 @@
 package io.kodama.store.postgres;
 
+import io.kodama.message.Times;
 import io.kodama.store.UnknownCursorException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Base64;
 
 /**
@@ -13,6 +15,9 @@ record RoomCursor(String activity, long roomId) {
 
   static final RoomCursor START = new RoomCursor("infinity", Long.MAX_VALUE);
 
+  /** PostgreSQL has no year 0. */
+  private static final Instant FIRST = Instant.parse("0001-01-01T00:00:00Z");
+
   /**
    * The cursor that a client gave back.
    *
@@ -22,9 +27,13 @@ record RoomCursor(String activity, long roomId) {
     try {
       String remote = new String(Base64.getUrlDecoder().decode(text), StandardCharsets.UTF_8);
       int space = remote.indexOf(' ');
-      String activity = java.time.Instant.parse(remote.substring(0, Math.max(0, space))).toString();
+      String activity =
+          Times.parse(remote.substring(0, Math.max(0, space)))
+              .filter(time -> !time.isBefore(FIRST))
+              .orElseThrow(UnknownCursorException::new)
+              .toString();
       return new RoomCursor(activity, Long.parseLong(remote.substring(space + 1)));
-    } catch (IllegalArgumentException | java.time.DateTimeException e) {
+    } catch (IllegalArgumentException e) {
       throw new UnknownCursorException();
     }
   }
