@@ -10,6 +10,7 @@ tests:
       - {series: 'kodama_messages_delivered_total{job="gateway"}', values: '0+450x60'}
       - {series: 'kodama_messages_refused_total{reason="busy"}', values: '0x60'}
       - {series: 'kodama_messages_parked_total', values: '3x60'}
+      - {series: 'kodama_job_failures_total{job_name="expiry"}', values: '0x4 1x56'}
       - {series: 'kodama_gateway_connections', values: '1000x60'}
       - {series: 'kodama_gateway_opened_total', values: '5000+10x60'}
       - {series: 'kodama_gateway_slow_closes_total', values: '0+0x60'}
@@ -45,6 +46,7 @@ tests:
       - {series: 'kodama_messages_delivered_total{job="gateway"}', values: '0+450x20 9000x40'}
       - {series: 'kodama_messages_refused_total{reason="busy"}', values: '0+100x60'}
       - {series: 'kodama_messages_parked_total', values: '3x50 4x10'}
+      - {series: 'kodama_job_failures_total{job_name="expiry"}', values: '0+1x60'}
       - {series: 'kodama_gateway_connections', values: '1000x60'}
       - {series: 'kodama_gateway_opened_total', values: '5000+150x60'}
       - {series: 'kodama_gateway_slow_closes_total', values: '0+5x60'}
@@ -94,6 +96,7 @@ tests:
           - {labels: '{alertname="BrokerDiskFills"}', value: 1}
           - {labels: '{alertname="DiskFills"}', value: 1}
           - {labels: '{alertname="FilesRunOutOfRoom"}', value: 1}
+          - {labels: '{alertname="BackgroundJobFails"}', value: 1}
           - {labels: '{alertname="CertificateExpires"}', value: 1}
 
   - name: one Redis of two is lost

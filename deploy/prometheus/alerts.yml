@@ -149,6 +149,13 @@ groups:
         annotations:
           summary: "{{ $value | humanizePercentage }} of the room for files, or of the disk of the data folder, is taken"
 
+      - alert: BackgroundJobFails
+        expr: increase(kodama_job_failures_total[10m]) > 0
+        for: 12m
+        labels: {severity: ticket}
+        annotations:
+          summary: The background job {{ $labels.job_name }} of {{ $labels.instance }} keeps failing
+
       - alert: CertificateExpires
         expr: probe_ssl_earliest_cert_expiry - time() < 14 * 86400
         labels: {severity: ticket}

@@ -13,8 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Knows when the newest backup was made, whatever makes them. Looks once a minute, on a thread of
@@ -22,7 +20,6 @@ import org.slf4j.LoggerFactory;
  */
 final class BackupWatch implements AutoCloseable {
 
-  private static final Logger LOG = LoggerFactory.getLogger(BackupWatch.class);
   private static final Duration PERIOD = Duration.ofMinutes(1);
 
   private final Callable<List<Instant>> times;
@@ -58,7 +55,7 @@ final class BackupWatch implements AutoCloseable {
       newest = found.stream().max(Comparator.naturalOrder());
       oldest = found.stream().min(Comparator.naturalOrder());
     } catch (Exception e) {
-      LOG.debug("nobody can say what backups there are", e);
+      looking.failed(e);
       newest = Optional.empty();
       oldest = Optional.empty();
     }

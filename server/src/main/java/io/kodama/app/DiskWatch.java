@@ -2,6 +2,7 @@ package io.kodama.app;
 
 import io.kodama.app.DataDisk.Level;
 import io.kodama.http.Readiness;
+import io.kodama.runtime.BackgroundJob;
 import io.kodama.telemetry.Metrics;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,7 @@ final class DiskWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
   private static final Duration PERIOD = Duration.ofSeconds(2);
 
+  private final BackgroundJob job = new BackgroundJob("disk-watch");
   private final Path folder;
   private final Supplier<DataDisk> disk;
   private final ScheduledExecutorService timer =
@@ -46,7 +48,7 @@ final class DiskWatch implements AutoCloseable {
     readiness.add(CHECK, () -> level != Level.FULL);
     look();
     timer.scheduleWithFixedDelay(
-        this::look, PERIOD.toMillis(), PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+        job.guard(this::look), PERIOD.toMillis(), PERIOD.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** Looks once. Only one thread at a time. */

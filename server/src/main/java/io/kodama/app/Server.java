@@ -20,6 +20,7 @@ import io.kodama.http.Site;
 import io.kodama.http.WebUi;
 import io.kodama.operations.ProcessSample;
 import io.kodama.operations.Samples;
+import io.kodama.runtime.BackgroundJob;
 import io.kodama.runtime.StartFailure;
 import io.kodama.runtime.Version;
 import io.kodama.store.UserStore.User;
@@ -76,9 +77,9 @@ public final class Server implements AutoCloseable {
     DEMO
   }
 
-  private Server(Config config, Purpose purpose) throws StartFailure {
+  private Server(Config config, Purpose purpose, Metrics metrics) throws StartFailure {
     this.config = config;
-    metrics = new Metrics(traces(config));
+    this.metrics = metrics;
     lifecycle.onStop("metrics", metrics::close);
     try {
       HttpFront.requireFree(config.http());
@@ -126,7 +127,13 @@ public final class Server implements AutoCloseable {
    * @throws StartFailure when it cannot be; nothing is left running then
    */
   public static Server start(Config config) throws StartFailure {
-    return new Server(config, Purpose.USE);
+    return start(config, Purpose.USE);
+  }
+
+  private static Server start(Config config, Purpose purpose) throws StartFailure {
+    Metrics metrics = new Metrics(traces(config));
+    return BackgroundJob.countedBy(
+        metrics::jobFailures, () -> new Server(config, purpose, metrics));
   }
 
   /**
@@ -135,7 +142,7 @@ public final class Server implements AutoCloseable {
    * @throws StartFailure when it cannot be; nothing is left running then
    */
   public static Server startForDemo(Config config) throws StartFailure {
-    return new Server(config, Purpose.DEMO);
+    return start(config, Purpose.DEMO);
   }
 
   private static Traces traces(Config config) {

@@ -66,7 +66,7 @@ public final class Remover implements AutoCloseable {
         vault.remove(file);
         gone.add(file);
       } catch (IOException e) {
-        LOG.atWarn().setCause(e).log("file {} cannot be removed now, trying again later", file);
+        task.failed(new IOException("cannot remove file " + file, e));
       }
     }
     return gone;

@@ -268,7 +268,7 @@ public final class Uploads implements AutoCloseable {
           remove(upload);
           removed++;
         } catch (IOException e) {
-          LOG.atWarn().setCause(e).log("upload {} cannot be removed now, trying again", upload);
+          cleaning.failed(new IOException("cannot remove upload " + upload, e));
         }
       }
       expired =
@@ -281,7 +281,7 @@ public final class Uploads implements AutoCloseable {
     try {
       place.parts().removeUntouched(place.clock().instant().minus(LIFE.multipliedBy(2)));
     } catch (IOException e) {
-      LOG.atWarn().setCause(e).log("parts that a crash left are removed another time");
+      sweeping.failed(e);
     }
   }
 

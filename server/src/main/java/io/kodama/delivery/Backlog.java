@@ -1,6 +1,7 @@
 package io.kodama.delivery;
 
 import io.kodama.delivery.DeliveryInbox.Receiver;
+import io.kodama.runtime.BackgroundJob;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -37,6 +38,7 @@ public final class Backlog implements AutoCloseable {
 
   private record Waiting(Hint hint, long bytes) {}
 
+  private final BackgroundJob job = new BackgroundJob("delivery");
   private final Receiver receiver;
   private final long maxBytes;
   private final ReentrantLock lock = new ReentrantLock();
@@ -166,8 +168,8 @@ public final class Backlog implements AutoCloseable {
   private void tell(Hint hint) {
     try {
       hint.tell(receiver);
-    } catch (RuntimeException e) {
-      LOG.atError().setCause(e).log("a hint could not be applied");
+    } catch (RuntimeException | Error e) {
+      job.failed(e);
       lost();
     }
   }

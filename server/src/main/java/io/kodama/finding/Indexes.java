@@ -116,7 +116,7 @@ public final class Indexes implements AutoCloseable {
         next = null;
       }
     } catch (IOException e) {
-      LOG.warn("the search index cannot be opened now: {}", e.toString());
+      watching.failed(e);
     }
   }
 

@@ -2,6 +2,7 @@ package io.kodama.gateway;
 
 import io.kodama.message.UserId;
 import io.kodama.protocol.CloseCode;
+import io.kodama.runtime.BackgroundJob;
 import io.kodama.telemetry.Metrics;
 import io.netty.channel.EventLoop;
 import java.time.InstantSource;
@@ -20,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class Connections {
 
+  private final BackgroundJob job = new BackgroundJob("connection-timers");
   private final int maximum;
   private final InstantSource clock;
   private final Metrics metrics;
@@ -57,7 +59,7 @@ final class Connections {
   }
 
   LoopShard shard(EventLoop loop) {
-    return shards.computeIfAbsent(loop, l -> new LoopShard(l, clock, metrics));
+    return shards.computeIfAbsent(loop, l -> new LoopShard(l, clock, metrics, job));
   }
 
   void began(Connection connection) {

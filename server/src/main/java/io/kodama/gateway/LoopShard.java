@@ -2,6 +2,7 @@ package io.kodama.gateway;
 
 import io.kodama.gateway.socket.WebSocketFrames;
 import io.kodama.message.RoomId;
+import io.kodama.runtime.BackgroundJob;
 import io.kodama.store.RoomHead;
 import io.kodama.telemetry.Metrics;
 import io.netty.buffer.ByteBuf;
@@ -55,13 +56,13 @@ final class LoopShard {
 
   private volatile long outboxBytes;
 
-  LoopShard(EventLoop loop, InstantSource clock, Metrics metrics) {
+  LoopShard(EventLoop loop, InstantSource clock, Metrics metrics, BackgroundJob job) {
     this.loop = loop;
     this.clock = clock;
     this.metrics = metrics;
     this.ticking =
         loop.scheduleWithFixedDelay(
-            this::tick, TICK.toMillis(), TICK.toMillis(), TimeUnit.MILLISECONDS);
+            job.guard(this::tick), TICK.toMillis(), TICK.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   // Any thread.

@@ -3,7 +3,7 @@ package io.kodama.gateway;
 import io.kodama.message.Room;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
-import io.kodama.runtime.Reminder;
+import io.kodama.runtime.BackgroundJob;
 import io.kodama.store.MessageStore;
 import io.kodama.store.RoomHead;
 import io.kodama.store.RoomStore;
@@ -34,6 +34,7 @@ final class Reconciler implements AutoCloseable {
   private static final Duration LOOP_TIMEOUT = Duration.ofSeconds(5);
   private static final int ROOMS_AT_ONCE = 1_000;
 
+  private final BackgroundJob job = new BackgroundJob("reconciler");
   private final Connections connections;
   private final RoomFeeds feeds;
   private final Revisions revisions;
@@ -73,7 +74,6 @@ final class Reconciler implements AutoCloseable {
   }
 
   private void run() {
-    Reminder reminder = new Reminder();
     boolean owed = false;
     while (!Thread.currentThread().isInterrupted()) {
       try {
@@ -86,12 +86,11 @@ final class Reconciler implements AutoCloseable {
           compareMembers();
         }
         owed = false;
-        reminder.reset();
       } catch (InterruptedException e) {
         return;
-      } catch (RuntimeException e) {
-        if (reminder.isDue()) {
-          LOG.warn("a comparison with the store failed and is done again: {}", e.toString());
+      } catch (RuntimeException | Error e) {
+        if (!Thread.currentThread().isInterrupted()) {
+          job.failed(e);
         }
       }
     }

@@ -9,12 +9,11 @@ import io.kodama.presence.Presence;
 import io.kodama.push.NoticeQueue;
 import io.kodama.push.PushService;
 import io.kodama.receipts.DeliveryReceipts;
+import io.kodama.runtime.BackgroundJob;
 import io.kodama.runtime.Backoff;
-import io.kodama.runtime.Reminder;
 import io.kodama.store.DeviceStore;
 import io.kodama.store.Follower;
 import io.kodama.store.NoticeStore;
-import io.kodama.store.StoreUnavailableException;
 import io.kodama.store.UserStore;
 import io.kodama.telemetry.Metrics;
 import java.time.Duration;
@@ -24,16 +23,12 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Notifies whom messages did not reach. Started once, closed once; any number of processes may run
  * one on the same store.
  */
 public final class Notifier implements AutoCloseable {
-
-  private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
 
   /** How often to look for work. */
   private static final Duration PERIOD = Duration.ofMillis(200);
@@ -83,9 +78,8 @@ public final class Notifier implements AutoCloseable {
             metrics);
     Set<PushKind> kinds = services.stream().map(PushService::kind).collect(toSet());
     Dispatcher dispatcher = new Dispatcher(ports.notices(), queue, kinds, clock, metrics);
-    this.deciding = Thread.ofVirtual().name("push-decider").unstarted(() -> run(decider::decide));
-    this.dispatching =
-        Thread.ofVirtual().name("push-dispatcher").unstarted(() -> run(dispatcher::dispatch));
+    this.deciding = thread("push-decider", decider::decide);
+    this.dispatching = thread("push-dispatcher", dispatcher::dispatch);
     RandomGenerator random = RandomGenerator.getDefault();
     Courier courier =
         new Courier(
@@ -118,26 +112,24 @@ public final class Notifier implements AutoCloseable {
     void run() throws InterruptedException;
   }
 
-  private void run(Step step) {
+  private Thread thread(String name, Step step) {
+    BackgroundJob job = new BackgroundJob(name);
+    return Thread.ofVirtual().name(name).unstarted(() -> run(job, step));
+  }
+
+  private void run(BackgroundJob job, Step step) {
     Backoff backoff =
         new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(10), RandomGenerator.getDefault());
-    Reminder reminder = new Reminder();
     try {
       while (closing.getCount() > 0) {
         long began = System.nanoTime();
         try {
           step.run();
           backoff.reset();
-          reminder.reset();
           Duration took = Duration.ofNanos(System.nanoTime() - began).multipliedBy(SHARE);
           pause(took.compareTo(PERIOD) > 0 ? took : PERIOD);
-        } catch (StoreUnavailableException e) {
-          if (reminder.isDue()) {
-            LOG.warn("notifications wait for the store: {}", e.getMessage());
-          }
-          pause(backoff.next());
-        } catch (RuntimeException e) {
-          LOG.atError().setCause(e).log("notifications could not be looked after, trying again");
+        } catch (RuntimeException | Error e) {
+          job.failed(e);
           pause(backoff.next());
         }
       }

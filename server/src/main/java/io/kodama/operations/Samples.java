@@ -1,5 +1,6 @@
 package io.kodama.operations;
 
+import io.kodama.runtime.BackgroundJob;
 import io.kodama.telemetry.Metrics;
 import io.kodama.telemetry.Reading;
 import java.lang.management.ManagementFactory;
@@ -32,6 +33,7 @@ public final class Samples implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Samples.class);
   private static final int MAX_SAMPLES = (int) KEPT.dividedBy(INTERVAL);
 
+  private final BackgroundJob job = new BackgroundJob("samples");
   private final ProcessSample.Identity identity;
   private final Supplier<List<String>> failing;
   private final Supplier<Upkeep> upkeep;
@@ -99,8 +101,8 @@ public final class Samples implements AutoCloseable {
                 }
                 post(slot);
               });
-    } catch (RuntimeException e) {
-      LOG.atWarn().setCause(e).log("a sample is missing");
+    } catch (RuntimeException | Error e) {
+      job.failed(e);
     }
   }
 

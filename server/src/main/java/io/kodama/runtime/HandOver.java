@@ -19,9 +19,11 @@ public final class HandOver implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(HandOver.class);
 
+  private final BackgroundJob job;
   private final ExecutorService thread;
 
   public HandOver(String threadName) {
+    this.job = new BackgroundJob(threadName);
     this.thread =
         Executors.newSingleThreadExecutor(Thread.ofPlatform().name(threadName).daemon().factory());
   }
@@ -78,11 +80,11 @@ public final class HandOver implements AutoCloseable {
     thread.shutdown();
   }
 
-  private static void guarded(Runnable event) {
+  private void guarded(Runnable event) {
     try {
       event.run();
-    } catch (RuntimeException e) {
-      LOG.atError().setCause(e).log("a listener failed");
+    } catch (RuntimeException | Error e) {
+      job.failed(e);
     }
   }
 }

@@ -3,8 +3,6 @@ package io.kodama.runtime;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Virtual threads that do what is due, one thing after the other, and look again after a second
@@ -12,7 +10,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Workers implements AutoCloseable {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
   /** Does one thing. */
@@ -23,7 +20,7 @@ public final class Workers implements AutoCloseable {
     boolean run() throws InterruptedException;
   }
 
-  private final String name;
+  private final BackgroundJob job;
   private final int count;
   private final Task task;
   private final ExecutorService threads;
@@ -32,7 +29,7 @@ public final class Workers implements AutoCloseable {
    * @param name of the threads, and in the log
    */
   public Workers(String name, int count, Task task) {
-    this.name = name;
+    this.job = new BackgroundJob(name);
     this.count = count;
     this.task = task;
     this.threads =
@@ -60,8 +57,10 @@ public final class Workers implements AutoCloseable {
   private boolean step() throws InterruptedException {
     try {
       return task.run();
-    } catch (RuntimeException e) {
-      LOG.warn("{} failed, trying again later", name, e);
+    } catch (RuntimeException | Error e) {
+      if (!threads.isShutdown()) {
+        job.failed(e);
+      }
       return false;
     }
   }

@@ -26,7 +26,7 @@ import java.util.function.ToDoubleFunction;
 /**
  * Everything the server measures, by name. Thread-safe; each call costs tens of nanoseconds and
  * never blocks. Names are Prometheus names without the suffix that the format adds; tags come from
- * enums only. Durations between nodes are by their wall clocks.
+ * enums and job names only. Durations between nodes are by their wall clocks.
  */
 public final class Metrics implements AutoCloseable {
 
@@ -208,6 +208,19 @@ public final class Metrics implements AutoCloseable {
   /** One message's way from acceptance to commit. */
   public void ackToCommit(Duration time) {
     ackToCommit.record(positive(time));
+  }
+
+  /**
+   * Registers the failure counter of a background job and returns the action that increments it.
+   * The label is not called {@code job}, because Prometheus uses that label for the scrape target.
+   */
+  public Runnable jobFailures(String job) {
+    Counter failures =
+        Counter.builder("kodama.job.failures")
+            .description("Failures of background jobs")
+            .tag("job_name", job)
+            .register(registry);
+    return failures::increment;
   }
 
   public void parked() {

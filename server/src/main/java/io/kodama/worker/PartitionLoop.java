@@ -4,6 +4,7 @@ import io.kodama.ingest.IngestBatch;
 import io.kodama.ingest.IngestSource;
 import io.kodama.ingest.PartitionReader;
 import io.kodama.ingest.ReaderClosedException;
+import io.kodama.runtime.BackgroundJob;
 import io.kodama.runtime.Backoff;
 import io.kodama.store.StoreUnavailableException;
 import io.kodama.worker.BatchWriter.Outcome;
@@ -39,6 +40,7 @@ final class PartitionLoop {
     STOPPED
   }
 
+  private final BackgroundJob job = new BackgroundJob("partition");
   private final int partition;
   private final IngestSource source;
   private final BatchWriter writer;
@@ -100,7 +102,7 @@ final class PartitionLoop {
       } catch (InterruptedException e) {
         return;
       } catch (RuntimeException | Error e) {
-        LOG.error("partition {} failed and is read anew from what was not settled", partition, e);
+        job.failed(new IllegalStateException("partition " + partition + " is read again", e));
         pause();
       }
     }

@@ -5,6 +5,7 @@ import io.kodama.balance.WorkerRoster;
 import io.kodama.config.WorkerConfig;
 import io.kodama.delivery.Delivery;
 import io.kodama.ingest.IngestSource;
+import io.kodama.runtime.BackgroundJob;
 import io.kodama.store.MessageStore;
 import io.kodama.telemetry.Metrics;
 import java.time.Duration;
@@ -44,6 +45,7 @@ public final class Worker implements AutoCloseable {
   /** What it takes to open a reader, with some room. */
   private static final Duration TO_OPEN = Duration.ofMillis(250);
 
+  private final BackgroundJob job = new BackgroundJob("balancer");
   private final IngestSource source;
   private final WorkerRoster roster;
   private final WorkerConfig config;
@@ -80,7 +82,7 @@ public final class Worker implements AutoCloseable {
   public void start() {
     roster.join();
     balancer.scheduleWithFixedDelay(
-        this::balance, 0, config.heartbeat().toMillis(), TimeUnit.MILLISECONDS);
+        job.guard(this::balance), 0, config.heartbeat().toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /**
@@ -130,31 +132,28 @@ public final class Worker implements AutoCloseable {
     }
   }
 
+  /** If this fails, the previous assignment stays. */
   private void balance() {
-    try {
-      Set<Integer> share = share();
-      Set<Integer> lost = handedOver(share);
-      for (int partition : lost) {
-        PartitionLoop loop = loops.remove(partition);
-        if (loop != null) {
-          loop.stop();
-        }
+    Set<Integer> share = share();
+    Set<Integer> lost = handedOver(share);
+    for (int partition : lost) {
+      PartitionLoop loop = loops.remove(partition);
+      if (loop != null) {
+        loop.stop();
       }
-      Set<Integer> gained = new HashSet<>(share);
-      gained.removeAll(loops.keySet());
-      for (int partition : gained) {
-        BatchWriter writer = writers.get(loops.size() % TRANSACTIONS);
-        loops.put(partition, PartitionLoop.start(partition, source, writer, config.batchDrafts()));
-      }
-      boolean sharesWithOthers = share.size() < source.partitions();
-      if (!lost.isEmpty() || (!gained.isEmpty() && sharesWithOthers)) {
-        LOG.atInfo()
-            .addKeyValue("gained", gained)
-            .addKeyValue("lost", lost)
-            .log("partitions of this worker: {}", share);
-      }
-    } catch (RuntimeException e) {
-      LOG.error("the partitions could not be divided; the division of before stays", e);
+    }
+    Set<Integer> gained = new HashSet<>(share);
+    gained.removeAll(loops.keySet());
+    for (int partition : gained) {
+      BatchWriter writer = writers.get(loops.size() % TRANSACTIONS);
+      loops.put(partition, PartitionLoop.start(partition, source, writer, config.batchDrafts()));
+    }
+    boolean sharesWithOthers = share.size() < source.partitions();
+    if (!lost.isEmpty() || (!gained.isEmpty() && sharesWithOthers)) {
+      LOG.atInfo()
+          .addKeyValue("gained", gained)
+          .addKeyValue("lost", lost)
+          .log("partitions of this worker: {}", share);
     }
   }
 

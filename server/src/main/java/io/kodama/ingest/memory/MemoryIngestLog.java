@@ -7,6 +7,7 @@ import io.kodama.ingest.PartitionReader;
 import io.kodama.ingest.Partitions;
 import io.kodama.ingest.Receipt;
 import io.kodama.message.Draft;
+import io.kodama.runtime.BackgroundJob;
 import io.kodama.telemetry.Metrics;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -38,7 +39,11 @@ public final class MemoryIngestLog implements IngestLog, IngestSource {
             Thread.ofPlatform().name("ingest-timeouts").daemon().factory());
     long period = Math.max(50, config.receiptTimeout().toMillis() / 20);
     timeouts.scheduleWithFixedDelay(
-        () -> partitions.forEach(MemoryPartition::expire), period, period, TimeUnit.MILLISECONDS);
+        new BackgroundJob("ingest-timeouts")
+            .guard(() -> partitions.forEach(MemoryPartition::expire)),
+        period,
+        period,
+        TimeUnit.MILLISECONDS);
     metrics.ingestWindow(
         partitions,
         all -> all.stream().mapToInt(MemoryPartition::depth).sum(),

@@ -3,6 +3,7 @@ package io.kodama.ingest.rabbit;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.kodama.config.IngestConfig;
 import io.kodama.ingest.Receipt;
+import io.kodama.runtime.BackgroundJob;
 import io.kodama.runtime.Backoff;
 import io.kodama.runtime.Reminder;
 import io.kodama.telemetry.Metrics;
@@ -36,6 +37,7 @@ final class Publisher implements AutoCloseable {
   private static final long MIN_TICK_MILLIS = 50;
   private static final int TICKS_PER_TIMEOUT = 20;
 
+  private final BackgroundJob job = new BackgroundJob("ingest-publisher");
   private final Broker broker;
   private final Topology topology;
   private final IngestConfig config;
@@ -155,8 +157,8 @@ final class Publisher implements AutoCloseable {
       return current.end();
     } catch (IOException | ShutdownSignalException | UnusableBrokerException e) {
       return Line.why(e);
-    } catch (RuntimeException e) {
-      LOG.error("frames could not be published", e);
+    } catch (RuntimeException | Error e) {
+      job.failed(e);
       return e.toString();
     }
   }
@@ -177,8 +179,8 @@ final class Publisher implements AutoCloseable {
         if (reminder.isDue()) {
           LOG.warn("RabbitMQ cannot be published to: {}", Line.why(e));
         }
-      } catch (RuntimeException e) {
-        LOG.error("RabbitMQ cannot be published to", e);
+      } catch (RuntimeException | Error e) {
+        job.failed(e);
       }
     }
     if (closed) {
@@ -210,8 +212,8 @@ final class Publisher implements AutoCloseable {
         now.line().cut();
       }
       work.release(); // for frames that wait because they were refused
-    } catch (RuntimeException e) {
-      LOG.error("the receipts could not be swept", e);
+    } catch (RuntimeException | Error e) {
+      job.failed(e);
     }
   }
 }

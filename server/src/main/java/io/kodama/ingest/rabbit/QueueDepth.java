@@ -2,6 +2,7 @@ package io.kodama.ingest.rabbit;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
+import io.kodama.runtime.BackgroundJob;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,6 +20,7 @@ final class QueueDepth implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(QueueDepth.class);
   private static final Duration PERIOD = Duration.ofSeconds(2);
 
+  private final BackgroundJob job = new BackgroundJob("ingest-depth");
   private final Topology topology;
   private final Supplier<Optional<Line>> lines;
   private final Thread thread;
@@ -51,7 +53,7 @@ final class QueueDepth implements AutoCloseable {
   private void run() {
     try {
       while (true) {
-        frames = sample();
+        job.run(() -> frames = sample());
         Thread.sleep(PERIOD);
       }
     } catch (InterruptedException e) {
@@ -72,7 +74,7 @@ final class QueueDepth implements AutoCloseable {
       }
       return topology.waitingFrames(asked);
     } catch (IOException | ShutdownSignalException e) {
-      LOG.debug("the queues' depth cannot be asked for", e);
+      job.failed(e);
       giveUp(asked);
       return Double.NaN;
     }

@@ -2,6 +2,7 @@ package io.kodama.push.memory;
 
 import io.kodama.message.PushKind;
 import io.kodama.push.NoticeQueue;
+import io.kodama.runtime.BackgroundJob;
 import io.kodama.store.NoticeStore.Due;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -12,19 +13,16 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A bounded queue for each kind, and some virtual threads that take from it. Thread-safe. */
 public final class MemoryNoticeQueue implements NoticeQueue {
-
-  private static final Logger LOG = LoggerFactory.getLogger(MemoryNoticeQueue.class);
 
   /** Batches that wait; more would only grow old here. */
   private static final int WAITING = 2 * BATCHES_AT_ONCE;
 
   private static final Duration GRACE = Duration.ofSeconds(12);
 
+  private final BackgroundJob job = new BackgroundJob("push-sender");
   private final Map<PushKind, BlockingQueue<List<Due>>> queues = new EnumMap<>(PushKind.class);
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("push-", 0).factory());
@@ -65,11 +63,11 @@ public final class MemoryNoticeQueue implements NoticeQueue {
     }
   }
 
-  private static void send(List<Due> batch, Handler handler) throws InterruptedException {
+  private void send(List<Due> batch, Handler handler) throws InterruptedException {
     try {
       handler.send(batch);
-    } catch (RuntimeException e) {
-      LOG.atWarn().setCause(e).log("{} notices were not sent and come due again", batch.size());
+    } catch (RuntimeException | Error e) {
+      job.failed(e); // the notifications come due again
     }
   }
 

@@ -5,10 +5,9 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.ResolvedInetAddress;
-import com.rabbitmq.client.ShutdownSignalException;
+import io.kodama.runtime.BackgroundJob;
 import io.kodama.runtime.Backoff;
 import io.kodama.runtime.HostLookup;
-import io.kodama.runtime.Reminder;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.security.GeneralSecurityException;
@@ -21,15 +20,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A connection that is made again when it is lost, within seconds. Any thread. */
 final class Link implements AutoCloseable {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Link.class);
   private static final Duration GRACE = Duration.ofSeconds(12);
 
+  private final BackgroundJob job = new BackgroundJob("push-connection");
   private final List<ConnectionFactory> nodes;
   private final String name;
   private final Setup setup;
@@ -92,7 +89,6 @@ final class Link implements AutoCloseable {
   private void keepConnected() {
     Backoff backoff =
         new Backoff(Duration.ofMillis(200), Duration.ofSeconds(5), RandomGenerator.getDefault());
-    Reminder reminder = new Reminder();
     int turn = 0;
     try {
       while (closing.getCount() > 0) {
@@ -100,11 +96,8 @@ final class Link implements AutoCloseable {
           try {
             connect(nodes.get(Math.floorMod(turn++, nodes.size())));
             backoff.reset();
-            reminder.reset();
-          } catch (IOException | TimeoutException | ShutdownSignalException e) {
-            if (reminder.isDue()) {
-              LOG.warn("no RabbitMQ for notifications: {}", e.toString());
-            }
+          } catch (IOException | TimeoutException | RuntimeException | Error e) {
+            job.failed(e);
             closing.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS);
           }
         }

@@ -8,6 +8,7 @@ import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.kodama.message.PushKind;
 import io.kodama.push.NoticeQueue;
+import io.kodama.runtime.BackgroundJob;
 import io.kodama.runtime.Reminder;
 import io.kodama.store.NoticeStore.Due;
 import java.io.IOException;
@@ -55,6 +56,7 @@ public final class RabbitNoticeQueue implements NoticeQueue {
           "x-overflow", "reject-publish",
           "x-queue-leader-locator", "balanced");
 
+  private final BackgroundJob job = new BackgroundJob("push-sender");
   private final Map<PushKind, Handler> handlers = new EnumMap<>(PushKind.class);
   private final ExecutorService sending =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("push-", 0).factory());
@@ -173,13 +175,12 @@ public final class RabbitNoticeQueue implements NoticeQueue {
   }
 
   /** Acknowledged whatever comes of it: what was not sent comes due again by the store. */
-  private static void send(
-      Channel channel, long delivery, PushKind kind, byte[] body, Handler handler) {
+  private void send(Channel channel, long delivery, PushKind kind, byte[] body, Handler handler) {
     try {
       try {
         handler.send(NoticeCodec.decode(kind, body));
-      } catch (IOException | RuntimeException e) {
-        LOG.atWarn().setCause(e).log("a batch of notices was not sent; they come due again");
+      } catch (IOException | RuntimeException | Error e) {
+        job.failed(e); // the notifications come due again
       }
       channel.basicAck(delivery, false);
     } catch (IOException | ShutdownSignalException e) {

@@ -1,5 +1,6 @@
 package io.kodama.store.postgres;
 
+import io.kodama.runtime.BackgroundJob;
 import io.kodama.runtime.Backoff;
 import io.kodama.runtime.FileTree;
 import java.io.IOException;
@@ -33,6 +34,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
   private static final Duration FIRST_RETRY = Duration.ofMillis(200);
   private static final Duration LONGEST_RETRY = Duration.ofSeconds(10);
 
+  private final BackgroundJob job = new BackgroundJob("postgres-supervisor");
   private final PostgresFolder folder;
   private final Path bin;
   private final List<String> unprivileged;
@@ -171,8 +173,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
       process = PostgresProcess.start(folder.path(), bin, unprivileged, port);
       folder.giveLogsToOwner();
       return true;
-    } catch (IOException e) {
-      LOG.error("PostgreSQL could not be started again, trying once more", e);
+    } catch (IOException | RuntimeException | Error e) {
+      job.failed(e);
       return false;
     }
   }

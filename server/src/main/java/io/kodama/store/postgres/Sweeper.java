@@ -1,6 +1,6 @@
 package io.kodama.store.postgres;
 
-import io.kodama.store.StoreUnavailableException;
+import io.kodama.runtime.BackgroundJob;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -8,8 +8,6 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Removes what nobody can reach any more, a little at a time, so that no lock is held for long: the
@@ -20,7 +18,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Sweeper implements AutoCloseable {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Sweeper.class);
   private static final Sql NEXT_ROOM = Sql.of("messages", "next_deleted_room");
   private static final Sql DELETE_MESSAGES = Sql.of("messages", "delete_some_messages");
   private static final Sql FORGET_ROOM = Sql.of("messages", "forget_deleted_room");
@@ -48,6 +45,7 @@ final class Sweeper implements AutoCloseable {
 
   private static final Duration PERIOD = Duration.ofSeconds(10);
 
+  private final BackgroundJob job = new BackgroundJob("store-sweeper");
   private final PostgresDatabase database;
   private final InstantSource clock;
   private final SearchKeys searchKeys;
@@ -82,8 +80,10 @@ final class Sweeper implements AutoCloseable {
       boolean family = database.transact("remove expired sign-ins", this::sweepFamilies);
       boolean hold = database.transact("forget what nobody holds", PostgresHoldStore::sweep);
       return database.transact("mend search keys", searchKeys::step) || room || family || hold;
-    } catch (StoreUnavailableException | IllegalStateException e) {
-      LOG.warn("nothing could be swept now, trying again later", e);
+    } catch (RuntimeException | Error e) {
+      if (stopped.getCount() > 0) {
+        job.failed(e);
+      }
       return false;
     }
   }
