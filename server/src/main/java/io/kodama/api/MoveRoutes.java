@@ -15,6 +15,7 @@ import io.kodama.store.AuditStore.Action;
 import io.kodama.store.ImportStore.Run;
 import io.kodama.store.ImportStore.State;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -23,10 +24,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What administrators bring from other chats, and members take along. */
 final class MoveRoutes {
 
+  private static final Logger LOG = LoggerFactory.getLogger(MoveRoutes.class);
   private static final String USUAL_ZONE = "Asia/Tokyo";
   private static final Duration RETRY = Duration.ofSeconds(30);
 
@@ -78,13 +82,20 @@ final class MoveRoutes {
     BodyStream file = Objects.requireNonNull(call.stream(), "the endpoint is streamed");
     String name = Objects.requireNonNullElse(call.text("name"), "export");
     try {
-      long id = moves.begin(file, name, call.flag("dry_run"), zone(call));
+      long id = moves.begin(file, file.declaredBytes(), name, call.flag("dry_run"), zone(call));
       if (!call.flag("dry_run")) {
         audit.add(call.actor(), Action.IMPORT_STARTED, Long.toString(id), clock.instant());
       }
       return Answer.accepted(RunView.of(moves.found(id).orElseThrow()));
+    } catch (Moves.NoSpaceException e) {
+      throw Problem.of(
+          Problem.Code.TOO_LARGE,
+          "The export does not fit into the server's temporary directory. Free disk space there,"
+              + " or run `kodama import` on the server.");
     } catch (IOException e) {
-      throw Problem.busy("the file cannot be kept for the moment", RETRY);
+      LOG.warn("an uploaded export could not be stored", e);
+      throw Problem.busy(
+          "The server could not store the export. See the server's log, then try again.", RETRY);
     }
   }
 
@@ -166,9 +177,28 @@ final class MoveRoutes {
     }
     Export export = export(id);
     if (!export.wanted()) {
-      throw Problem.notAllowed("this export was fetched; begin another");
+      throw linkUsed();
     }
-    return zip(export.kind(), "kodama", out -> moves.writeAll(out, id, export));
+    return zip(
+        export.kind(),
+        "kodama",
+        new Answer.Writing() {
+          @Override
+          public void prepare() {
+            if (!moves.claim(id)) {
+              throw linkUsed();
+            }
+          }
+
+          @Override
+          public void to(OutputStream out) throws IOException {
+            moves.writeAll(out, id, export);
+          }
+        });
+  }
+
+  private static Problem linkUsed() {
+    return Problem.notAllowed("This export link has been used or has expired. Start a new export.");
   }
 
   private static Answer zip(Kind kind, String name, Answer.Writing writing) {

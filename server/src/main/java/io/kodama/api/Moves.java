@@ -16,13 +16,21 @@ public interface Moves {
   /**
    * Takes in an export, and begins to bring what is in it.
    *
+   * @param declaredBytes the announced size of the file, or -1
    * @param name as the file is called
    * @param isTrial whether everything is to stay as it is
    * @param zone of times in it that have none
    * @return by which {@link #found} tells how far it is
+   * @throws NoSpaceException if the file does not fit on the disk
    * @throws IOException when the file cannot be kept for the moment
    */
-  long begin(InputStream file, String name, boolean isTrial, ZoneId zone) throws IOException;
+  long begin(InputStream file, long declaredBytes, String name, boolean isTrial, ZoneId zone)
+      throws IOException;
+
+  /** The disk of the temporary directory is too full for an upload. */
+  final class NoSpaceException extends IOException {
+    private static final long serialVersionUID = 1L;
+  }
 
   Optional<ImportStore.Run> found(long id);
 
@@ -56,6 +64,9 @@ public interface Moves {
 
   Optional<Export> export(long id);
 
-  /** Writes them into a zip while it is read. */
+  /** Atomically claims the only download of an export. Returns false if it is already claimed. */
+  boolean claim(long id);
+
+  /** Writes a claimed export into a zip while it is read. */
   void writeAll(OutputStream out, long id, Export export) throws IOException;
 }

@@ -6,116 +6,68 @@ import io.kodama.exports.Exporter;
 import io.kodama.exports.Exporter.Progress;
 import io.kodama.files.FileVault;
 import io.kodama.imports.Fetcher;
-import io.kodama.imports.Report;
 import io.kodama.message.RoomId;
 import io.kodama.runtime.ScratchFolder;
-import io.kodama.runtime.StartFailure;
+import io.kodama.store.ExportRunStore;
+import io.kodama.store.ExportRunStore.ExportRun;
 import io.kodama.store.ImportStore.Run;
 import io.kodama.store.ImportStore.State;
+import io.kodama.store.postgres.PostgresExportRunStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** What people bring and take along in the page: one import at a time, in the background. */
+/** Runs the imports and exports that are requested through the API. */
 final class PageMoves implements Moves {
 
-  private static final Logger LOG = LoggerFactory.getLogger(PageMoves.class);
   private static final InstantSource CLOCK = InstantSource.system();
   private static final Path SCRATCH = Path.of(System.getProperty("java.io.tmpdir"));
 
   /** An export that says nothing for so long has lost its server, or nobody wanted it. */
   private static final Duration SILENCE = Duration.ofHours(1);
 
-  /** Stands before what is told of an export. */
-  private static final String EXPORT = "export";
-
-  private static final String NOTHING = "{}";
+  /** Well below the ten minutes after which the API reports a silent import as failed. */
+  private static final Duration HEARTBEAT = Duration.ofSeconds(30);
 
   private final Config config;
   private final Stores stores;
   private final LongSupplier ids;
   private final @Nullable FileVault vault;
-  private final Semaphore turn = new Semaphore(1, true);
+  private final ImportQueue imports;
+  private final ExportRunStore exports;
 
   PageMoves(Config config, Stores stores, LongSupplier ids, @Nullable FileVault vault) {
     this.config = config;
     this.stores = stores;
     this.ids = ids;
     this.vault = vault;
+    this.imports = new ImportQueue(stores.imports()::note, CLOCK, HEARTBEAT);
+    this.exports = new PostgresExportRunStore(stores.database());
     ScratchFolder.sweep(SCRATCH);
   }
 
   @Override
-  public long begin(InputStream file, String name, boolean isTrial, ZoneId zone)
+  public long begin(InputStream body, long declaredBytes, String name, boolean isTrial, ZoneId zone)
       throws IOException {
     long id = ids.getAsLong();
-    ScratchFolder folder = ScratchFolder.in(SCRATCH);
-    // What is no name of a file is called something else.
-    Path kept =
-        folder
-            .path()
-            .resolve(name.replaceAll("[^\\p{L}\\p{N}._ -]", "_").replaceAll("^[. ]+$", "export"));
-    try {
-      Files.copy(file, kept);
-    } catch (IOException | RuntimeException e) {
-      folder.close();
-      throw e;
-    }
-    note(id, State.RUNNING, "", NOTHING);
-    Thread.ofPlatform()
-        .daemon()
-        .name("import")
-        .start(
-            () -> {
-              try (folder) {
-                bring(id, kept, isTrial, zone);
-              }
-            });
+    imports.submit(
+        id,
+        ImportUpload.receive(
+            body, declaredBytes, name, SCRATCH, () -> DataDisk.of(SCRATCH).freeBytes()),
+        (file, progress) ->
+            Imports.run(stores, ids, config, file, zone, Fetcher.NONE, null, isTrial, progress)
+                .json());
     return id;
-  }
-
-  private void bring(long id, Path file, boolean isTrial, ZoneId zone) {
-    turn.acquireUninterruptibly();
-    try {
-      Report report =
-          Imports.run(
-              stores,
-              ids,
-              config,
-              file,
-              zone,
-              Fetcher.NONE,
-              null,
-              isTrial,
-              told -> note(id, State.RUNNING, told, NOTHING));
-      note(id, State.DONE, "", report.json());
-    } catch (StartFailure e) {
-      String why = String.valueOf(e.getMessage());
-      note(id, State.FAILED, why.replace(file.toString(), "the file"), NOTHING);
-    } catch (RuntimeException e) {
-      LOG.error("an import failed", e);
-      note(id, State.FAILED, "the server's log says why", NOTHING);
-    } finally {
-      turn.release();
-    }
-  }
-
-  private void note(long id, State state, String told, String report) {
-    stores.imports().note(new Run(id, state, told, report, CLOCK.instant()));
   }
 
   @Override
@@ -147,38 +99,38 @@ final class PageMoves implements Moves {
   }
 
   private void note(long id, Export export) {
-    List<?> values =
-        List.of(
-            EXPORT,
-            export.kind(),
-            export.wanted(),
+    exports.save(
+        new ExportRun(
+            id,
+            export.kind().name().toLowerCase(Locale.ROOT),
+            export.state(),
+            !export.wanted(),
             export.rooms(),
             export.all(),
-            export.messages());
-    String told = values.stream().map(String::valueOf).collect(Collectors.joining(" "));
-    note(id, export.state(), told, NOTHING);
+            export.messages(),
+            CLOCK.instant()));
   }
 
   @Override
   public Optional<Export> export(long id) {
-    return stores
-        .imports()
-        .run(id)
-        .filter(run -> run.told().startsWith(EXPORT + " "))
-        .map(PageMoves::export);
+    return exports.find(id).map(PageMoves::export);
   }
 
-  private static Export export(Run run) {
-    String[] told = run.told().split(" ", -1);
+  private static Export export(ExportRun run) {
     boolean isLost =
         run.state() == State.RUNNING && run.updatedAt().plus(SILENCE).isBefore(CLOCK.instant());
     return new Export(
-        Kind.valueOf(told[1]),
+        Kind.valueOf(run.format().toUpperCase(Locale.ROOT)),
         isLost ? State.FAILED : run.state(),
-        !isLost && Boolean.parseBoolean(told[2]),
-        Integer.parseInt(told[3]),
-        Integer.parseInt(told[4]),
-        Long.parseLong(told[5]));
+        !isLost && !run.claimed(),
+        run.rooms(),
+        run.allRooms(),
+        run.messages());
+  }
+
+  @Override
+  public boolean claim(long id) {
+    return exports.claim(id, CLOCK.instant());
   }
 
   @Override

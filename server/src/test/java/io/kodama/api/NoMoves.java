@@ -16,7 +16,7 @@ import java.util.Optional;
 final class NoMoves implements Moves {
 
   @Override
-  public long begin(InputStream file, String name, boolean isTrial, ZoneId zone)
+  public long begin(InputStream file, long declaredBytes, String name, boolean isTrial, ZoneId zone)
       throws IOException {
     file.readAllBytes();
     return 1;
@@ -44,6 +44,11 @@ final class NoMoves implements Moves {
     return id == 1
         ? Optional.of(new Export(Kind.KODAMA, State.RUNNING, true, 0, 0, 0))
         : Optional.empty();
+  }
+
+  @Override
+  public boolean claim(long id) {
+    return true;
   }
 
   @Override
