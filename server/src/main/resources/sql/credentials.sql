@@ -22,9 +22,16 @@ SELECT u.user_id, u.deactivated, u.is_admin, b.rights, coalesce(u.standing_at, u
   u.kept_credential
 FROM users u LEFT JOIN bots b ON b.user_id = u.user_id WHERE u.user_id = ANY (:user_ids) ORDER BY u.user_id FOR NO KEY UPDATE OF u
 
+-- name: read_standings
+-- A removed user counts as deactivated.
+SELECT u.user_id, u.deactivated, u.is_admin, b.rights, coalesce(u.standing_at, u.created_at), u.is_bot, u.credential_epoch,
+  u.kept_credential
+FROM users u LEFT JOIN bots b ON b.user_id = u.user_id WHERE u.user_id = ANY (:user_ids)
+
 -- name: is_revoked
 SELECT EXISTS (SELECT FROM refresh_families WHERE family_id = :id AND revoked_at IS NOT NULL)
   OR EXISTS (SELECT FROM issued_tokens WHERE token_id = :id AND revoked)
+  OR EXISTS (SELECT FROM api_keys WHERE key_id = :key_id AND revoked_at IS NOT NULL)
 
 -- name: epoch_of_user
 SELECT credential_epoch FROM users WHERE user_id = :user_id

@@ -1,9 +1,9 @@
 -- Invitations, which are codes.
 
 -- name: insert_invite
--- Unless the user has :most that are good.
-INSERT INTO codes (code_id, kind, hash, user_id, room_ids, uses_left, email, created_at, expires_at)
-SELECT :code_id, 'invite', :hash, :user_id, :room_ids::bigint[], :uses_left, :email, :now, :expires_at
+-- Unless the user has :most that are good. :issuer is null for one that the operator creates with a command.
+INSERT INTO codes (code_id, kind, hash, user_id, room_ids, uses_left, email, created_at, expires_at, issuer)
+SELECT :code_id, 'invite', :hash, :user_id, :room_ids::bigint[], :uses_left, :email, :now, :expires_at, :issuer
 WHERE (SELECT count(*) FROM codes WHERE user_id = :user_id AND kind = 'invite' AND expires_at > :now
   AND uses_left IS DISTINCT FROM 0) < :most
 
@@ -14,12 +14,12 @@ WHERE kind = 'invite' AND expires_at > :now AND uses_left IS DISTINCT FROM 0 AND
 ORDER BY code_id DESC LIMIT :limit
 
 -- name: find_invite
-SELECT c.code_id, c.uses_left, c.expires_at, c.user_id, u.display_name, c.email
+SELECT c.code_id, c.uses_left, c.expires_at, c.user_id, u.display_name, c.email, c.issuer, u.is_admin
 FROM codes c LEFT JOIN users u ON u.user_id = c.user_id
 WHERE c.hash = :hash AND c.kind = 'invite' AND c.expires_at > :now
 
 -- name: lock_invite
-SELECT c.code_id, c.uses_left, c.expires_at, c.user_id, u.display_name, c.email
+SELECT c.code_id, c.uses_left, c.expires_at, c.user_id, u.display_name, c.email, c.issuer, u.is_admin
 FROM codes c LEFT JOIN users u ON u.user_id = c.user_id
 WHERE c.hash = :hash AND c.kind = 'invite' AND c.expires_at > :now FOR NO KEY UPDATE OF c
 

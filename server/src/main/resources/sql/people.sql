@@ -38,11 +38,6 @@ UPDATE users SET email = :email, is_admin = :is_admin, deactivated = :deactivate
 SELECT u.user_id, u.deactivated, u.is_admin, b.rights, u.standing_at, u.is_bot, u.credential_epoch, u.kept_credential
 FROM users u LEFT JOIN bots b ON b.user_id = u.user_id WHERE u.standing_at >= :time
 
--- name: standings_of_users
-SELECT u.user_id, u.deactivated, u.is_admin, b.rights, coalesce(u.standing_at, u.created_at), u.is_bot, u.credential_epoch,
-  u.kept_credential
-FROM users u LEFT JOIN bots b ON b.user_id = u.user_id WHERE u.user_id = ANY (:user_ids) AND (:with_former OR NOT u.former)
-
 -- name: lock_user
 SELECT former FROM users WHERE user_id = :user_id FOR UPDATE
 

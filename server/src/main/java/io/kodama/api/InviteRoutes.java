@@ -6,6 +6,7 @@ import static io.kodama.api.Permission.USER_WRITE;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.auth.Invitations;
 import io.kodama.auth.TeamRules;
+import io.kodama.config.TeamConfig;
 import io.kodama.config.TeamConfig.Circle;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
@@ -171,8 +172,12 @@ final class InviteRoutes {
   }
 
   private Answer look(Call call) {
-    Invitation invitation = invitations.find(code(call)).orElseThrow(InviteRoutes::absent);
-    String team = rules.now().name();
+    TeamConfig settings = rules.now();
+    Invitation invitation =
+        invitations
+            .find(code(call), settings.invites() == Circle.ADMINS)
+            .orElseThrow(InviteRoutes::absent);
+    String team = settings.name();
     String by = invitation.invitedBy();
     return Answer.ok(
         new Look(

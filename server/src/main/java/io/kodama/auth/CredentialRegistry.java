@@ -10,6 +10,7 @@ import io.kodama.store.Slice;
 import io.kodama.store.Standing;
 import io.kodama.store.TokenStore;
 import io.kodama.store.UserStore;
+import io.kodama.store.UserStore.User;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -68,6 +69,14 @@ public final class CredentialRegistry {
     }
     Map<UserId, Standing> found = new HashMap<>();
     users.standings(userIds).forEach(user -> found.put(user.userId(), user));
+    List<UserId> inactive =
+        found.values().stream().filter(Standing::deactivated).map(Standing::userId).toList();
+    if (!inactive.isEmpty()) {
+      users.findAll(inactive).stream()
+          .filter(User::isFormer)
+          .map(User::userId)
+          .forEach(found::remove);
+    }
     List<UserId> unknown = userIds.stream().filter(id -> !found.containsKey(id)).toList();
     if (!unknown.isEmpty()) {
       return new Issue.UnknownUsers(unknown);

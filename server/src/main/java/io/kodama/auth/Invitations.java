@@ -52,23 +52,6 @@ public final class Invitations {
   }
 
   /**
-   * Has one sent to an address, for one person. Its code is in that letter and nowhere else, so
-   * that who comes by it has the address. Nothing when the user has too many, or too many letters
-   * wait.
-   *
-   * @param language of the letter
-   */
-  public Optional<Invite> send(
-      UserId user, List<RoomId> rooms, String email, String language, Duration lifetime, Actor by) {
-    Instant now = clock.instant();
-    Invite invite =
-        new Invite(ids.getAsLong(), user, rooms, 1, now, now.plus(lifetime), email, null);
-    return store.addByMail(invite, Secrets.hash(secrets.newCode()), language, by)
-        ? Optional.of(invite)
-        : Optional.empty();
-  }
-
-  /**
    * Returns a single-use invitation for an email address without storing it. Its code is generated
    * when the email is sent and appears only there, so using the code proves the address.
    */
@@ -92,8 +75,8 @@ public final class Invitations {
     return store.list(of, clock.instant());
   }
 
-  public Optional<Invitation> find(String code) {
-    return store.find(Secrets.hash(code), clock.instant());
+  public Optional<Invitation> find(String code, boolean adminsOnly) {
+    return store.find(Secrets.hash(code), adminsOnly, clock.instant());
   }
 
   public Acceptance accept(String code, UserId user) {

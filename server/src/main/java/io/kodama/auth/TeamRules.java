@@ -2,6 +2,7 @@ package io.kodama.auth;
 
 import io.kodama.config.TeamChoices;
 import io.kodama.config.TeamConfig;
+import io.kodama.config.TeamConfig.Circle;
 import io.kodama.config.TeamConfig.Registration;
 import io.kodama.store.Actor;
 import io.kodama.store.Admission;
@@ -55,7 +56,7 @@ public final class TeamRules {
       return new Admission.First();
     }
     if (invite != null) {
-      return new Admission.Invited(Secrets.hash(invite));
+      return new Admission.Invited(Secrets.hash(invite), now.invites() == Circle.ADMINS);
     }
     boolean open = now.emailDomains().isEmpty() || (email != null && now.admits(email));
     return now.registration() == Registration.OPEN && open

@@ -13,8 +13,12 @@ public sealed interface Admission {
   /** Nobody administers the server yet: who comes first does. */
   record First() implements Admission {}
 
-  /** By an invitation, which costs one of its uses and leads into its rooms. */
-  record Invited(TokenHash code) implements Admission {}
+  /**
+   * By an invitation, which costs one of its uses and leads into its rooms.
+   *
+   * @param adminsOnly whether only invitations from administrators are accepted
+   */
+  record Invited(TokenHash code, boolean adminsOnly) implements Admission {}
 
   /** What came of it. */
   sealed interface Outcome {

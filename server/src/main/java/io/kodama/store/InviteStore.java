@@ -16,12 +16,6 @@ public interface InviteStore {
   /** Keeps a new invitation; false when its user has {@link #MOST}. */
   boolean add(Invite invite, TokenHash code, Actor by);
 
-  /**
-   * The same for one that goes to its address by e-mail; false also when {@link LetterStore#MOST}
-   * letters wait.
-   */
-  boolean addByMail(Invite invite, TokenHash code, String language, Actor by);
-
   /** Gives an invitation that goes by e-mail another code; nothing when it is not good any more. */
   Optional<Addressee> renew(long id, TokenHash code, Instant now);
 
@@ -32,8 +26,12 @@ public interface InviteStore {
    */
   List<Invite> list(@Nullable UserId of, Instant now);
 
-  /** What an invitation says to whoever has its code, as long as it is good. */
-  Optional<Invitation> find(TokenHash code, Instant now);
+  /**
+   * Describes a valid invitation to the holder of its code.
+   *
+   * @param adminsOnly whether only invitations from administrators are valid
+   */
+  Optional<Invitation> find(TokenHash code, boolean adminsOnly, Instant now);
 
   /**
    * Has a user join its rooms. That costs a use, unless there is nothing to join or the user has

@@ -93,7 +93,7 @@ public interface UserStore {
    */
   List<Standing> standingsSince(Instant time);
 
-  /** The current status of these users, without those who do not exist or were removed. */
+  /** The current status of those of these users who exist. A removed user is deactivated. */
   List<Standing> standings(Collection<UserId> ids);
 
   /** Names administrators by user name; unknown names are ignored and returned. */

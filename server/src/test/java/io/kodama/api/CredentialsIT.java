@@ -169,6 +169,9 @@ class CredentialsIT {
     token("token", byToken);
     mcpToken("MCP token created with it", as(byToken));
     fileLink("file link requested with it", colleague, as(byToken));
+    link(
+        "invitation created with it",
+        "/api/v1/invites/" + byToken.post("/invites", Map.of()).text("code"));
     resetLink("reset link", issuer, colleague);
     link("export link", api.client.call(issuer, "POST", "/admin/exports").text("url"));
     Person deputy = api.person();

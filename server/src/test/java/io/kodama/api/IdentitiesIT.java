@@ -157,6 +157,10 @@ class IdentitiesIT {
     assertThat(made.delete("/auth/identities/" + id).code()).isEqualTo("only_way_in");
 
     Map<String, String> first = Map.of("password", "", "new_password", ApiFixture.PASSWORD);
+    assertThat(
+            api.withTokenFrom(ApiFixture.CONFIGURED_KEY, made).put("/auth/password", first).code())
+        .as("without a session of the user's own")
+        .isEqualTo("wrong_password");
     assertThat(made.put("/auth/password", first).status()).isEqualTo(204);
     assertThat(made.put("/auth/password", first).code()).as("once").isEqualTo("wrong_password");
     assertThat(api.person().put("/auth/password", first).code())

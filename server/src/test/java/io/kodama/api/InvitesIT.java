@@ -197,6 +197,19 @@ class InvitesIT {
   }
 
   @Test
+  void shouldRejectAnInvitationWhoseInviterMayNoLongerInvite() {
+    ApiClient server = api.serve(with(Registration.INVITE, Circle.ADMINS));
+    api.change(ann, "admin", true);
+    String code = ann.at(server).post("/invites", Map.of()).text("code");
+    assertThat(register(server, api.newName(), code).status()).isEqualTo(201);
+
+    api.change(ann, "admin", false);
+
+    assertThat(server.call(null, "GET", "/invites/" + code).status()).isEqualTo(404);
+    assertThat(register(server, api.newName(), code).code()).isEqualTo("invite_invalid");
+  }
+
+  @Test
   void shouldEndOnesOwnAndLetAdministratorsEndAll() {
     Reply mine = ann.post("/invites", Map.of());
     Reply other = ann.post("/invites", Map.of());

@@ -2,13 +2,13 @@ package io.kodama.store.postgres;
 
 import io.kodama.message.UserId;
 import io.kodama.store.Credential;
-import io.kodama.store.Credential.Holder;
 import io.kodama.store.RevokedCredentialException;
 import io.kodama.store.Standing;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * The one operation that revokes all credentials of a user, and its counterpart for transactions
@@ -23,6 +23,7 @@ final class CredentialRevocation {
           Sql.of("credentials", "revoke_stored"),
           Sql.of("credentials", "unsubscribe_devices"));
   private static final Sql LOCK = Sql.of("credentials", "lock_standings");
+  private static final Sql READ = Sql.of("credentials", "read_standings");
   private static final Sql IS_REVOKED = Sql.of("credentials", "is_revoked");
 
   private CredentialRevocation() {}
@@ -52,24 +53,28 @@ final class CredentialRevocation {
    * @throws RevokedCredentialException if it was revoked
    */
   static void requireValid(Connection connection, Credential credential) throws SQLException {
-    Holder owner = credential.owner();
-    if (owner == null) {
-      return;
+    if (credential.owner() != null && isRevoked(connection, LOCK, credential)) {
+      throw new RevokedCredentialException();
     }
-    List<Standing> standings;
-    try (Query statement = LOCK.on(connection)) {
+  }
+
+  /** Checks a credential against the database without locking. */
+  static boolean isRevoked(Connection connection, Credential credential) throws SQLException {
+    return isRevoked(connection, READ, credential);
+  }
+
+  private static boolean isRevoked(Connection connection, Sql read, Credential credential)
+      throws SQLException {
+    Map<UserId, Standing> standings = new HashMap<>();
+    try (Query statement = read.on(connection)) {
       statement.setLongs("user_ids", credential.users(), UserId::value);
-      standings = statement.all(Rows::standing);
+      statement.all(Rows::standing).forEach(one -> standings.put(one.userId(), one));
     }
-    boolean accepted =
-        credential.isAcceptedBy(
-            user ->
-                standings.stream().filter(one -> one.userId().equals(user)).findAny().orElse(null));
     try (Query statement = IS_REVOKED.on(connection)) {
-      statement.set("id", owner.id());
-      if (!accepted || statement.one(row -> row.getBoolean(1)).orElseThrow()) {
-        throw new RevokedCredentialException();
-      }
+      statement.set("id", credential.id());
+      statement.set("key_id", credential.apiKeyId());
+      return !credential.isAcceptedBy(standings::get)
+          || statement.one(row -> row.getBoolean(1)).orElseThrow();
     }
   }
 }

@@ -2,6 +2,7 @@ package io.kodama.store.postgres;
 
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
+import io.kodama.store.Credential;
 import io.kodama.store.InviteStore.InvitedRoom;
 import io.kodama.store.RoomStore.Added;
 import io.kodama.store.TokenHash;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** An invitation that has not expired, on a connection. */
+/** An invitation that has not expired and whose issuer was not revoked, on a connection. */
 final class InviteUse {
 
   private static final Sql FIND = Sql.of("invites", "find_invite");
@@ -32,7 +33,9 @@ final class InviteUse {
       Instant expiresAt,
       @Nullable Long inviter,
       @Nullable String invitedBy,
-      @Nullable String email) {
+      @Nullable String email,
+      @Nullable String issuer,
+      boolean byAdmin) {
 
     static Row of(ResultSet row) throws SQLException {
       return new Row(
@@ -41,7 +44,9 @@ final class InviteUse {
           Rows.instant(row, 3),
           Rows.longOrNull(row, 4),
           row.getString(5),
-          row.getString(6));
+          row.getString(6),
+          row.getString(7),
+          row.getBoolean(8));
     }
   }
 
@@ -63,11 +68,16 @@ final class InviteUse {
 
   private static Optional<InviteUse> find(
       Connection connection, Sql sql, TokenHash code, Instant now) throws SQLException {
+    Optional<Row> found;
     try (Query statement = sql.on(connection)) {
       statement.set("hash", code.value());
       statement.set("now", now);
-      return statement.one(row -> new InviteUse(connection, Row.of(row)));
+      found = statement.one(Row::of);
     }
+    boolean revoked =
+        found.isPresent()
+            && CredentialRevocation.isRevoked(connection, Credential.parse(found.get().issuer()));
+    return revoked ? Optional.empty() : found.map(row -> new InviteUse(connection, row));
   }
 
   long id() {
@@ -86,6 +96,16 @@ final class InviteUse {
   /** Whom it was sent to: only they have read its code. */
   @Nullable String email() {
     return row.email();
+  }
+
+  /**
+   * Whether it lets another person register.
+   *
+   * @param adminsOnly whether only administrators may invite now; this does not apply to the
+   *     operator's invitations and those of earlier releases, which have no issuer
+   */
+  boolean admits(boolean adminsOnly) {
+    return !isUsedUp() && (!adminsOnly || row.byAdmin() || row.issuer() == null);
   }
 
   boolean isUsedUp() {

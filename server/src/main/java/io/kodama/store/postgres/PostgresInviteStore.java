@@ -5,7 +5,6 @@ import io.kodama.message.UserId;
 import io.kodama.store.Actor;
 import io.kodama.store.AuditStore.Action;
 import io.kodama.store.InviteStore;
-import io.kodama.store.LetterStore.Subject;
 import io.kodama.store.TokenHash;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -32,28 +31,10 @@ public final class PostgresInviteStore implements InviteStore {
 
   @Override
   public boolean add(Invite invite, TokenHash code, Actor by) {
-    return add(invite, code, null, by);
-  }
-
-  @Override
-  public boolean addByMail(Invite invite, TokenHash code, String language, Actor by) {
-    return add(invite, code, language, by);
-  }
-
-  private boolean add(Invite invite, TokenHash code, @Nullable String language, Actor by) {
     return database.transact(
         "add invitation",
         connection -> {
-          boolean added =
-              insert(connection, invite, code)
-                  && (language == null
-                      || PostgresLetterStore.add(
-                          connection,
-                          new Subject.Invite(invite.id()),
-                          language,
-                          invite.createdAt()));
-          if (!added) {
-            connection.rollback();
+          if (!insert(connection, invite, code, by)) {
             return false;
           }
           new AuditLog(connection, by, invite.createdAt())
@@ -62,7 +43,8 @@ public final class PostgresInviteStore implements InviteStore {
         });
   }
 
-  static boolean insert(Connection connection, Invite invite, TokenHash code) throws SQLException {
+  static boolean insert(Connection connection, Invite invite, TokenHash code, Actor by)
+      throws SQLException {
     Integer uses = invite.usesLeft();
     try (Query statement = INSERT.on(connection)) {
       statement.set("code_id", invite.id());
@@ -73,6 +55,8 @@ public final class PostgresInviteStore implements InviteStore {
       statement.set("email", invite.email());
       statement.set("now", invite.createdAt());
       statement.set("expires_at", invite.expiresAt());
+      statement.set(
+          "issuer", by.userId() == null ? null : by.credential().withOwner(null).encode());
       statement.set("most", MOST);
       return statement.update() > 0;
     }
@@ -121,12 +105,12 @@ public final class PostgresInviteStore implements InviteStore {
   }
 
   @Override
-  public Optional<Invitation> find(TokenHash code, Instant now) {
+  public Optional<Invitation> find(TokenHash code, boolean adminsOnly, Instant now) {
     return database.transact(
         "find invitation",
         connection -> {
           Optional<InviteUse> found =
-              InviteUse.find(connection, code, now).filter(invite -> !invite.isUsedUp());
+              InviteUse.find(connection, code, now).filter(invite -> invite.admits(adminsOnly));
           return found.isEmpty()
               ? Optional.empty()
               : Optional.of(

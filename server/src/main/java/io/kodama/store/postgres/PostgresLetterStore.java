@@ -96,7 +96,7 @@ public final class PostgresLetterStore implements LetterStore {
     for (Invite invite : invites) {
       // No code has this hash. The real code is generated when the email is sent.
       TokenHash placeholder = new TokenHash("none " + UUID.randomUUID());
-      if (!PostgresInviteStore.insert(connection, invite, placeholder)) {
+      if (!PostgresInviteStore.insert(connection, invite, placeholder, by)) {
         return new Queued.TooManyActive();
       }
     }

@@ -207,7 +207,7 @@ public final class PostgresPeopleStore implements PeopleStore {
   }
 
   private static Standing standing(Connection connection, UserId user) throws SQLException {
-    return PostgresUserStore.standings(connection, List.of(user), true).getFirst();
+    return PostgresUserStore.standings(connection, List.of(user)).getFirst();
   }
 
   private static Optional<Person> lock(Connection connection, UserId user) throws SQLException {

@@ -46,7 +46,7 @@ public final class PostgresUserStore implements UserStore {
   private static final Sql SWITCH_OFF = Sql.of("users", "switch_off_user");
   private static final Sql SWITCHED_OFF = Sql.of("users", "switched_off_users");
   private static final Sql STANDINGS = Sql.of("people", "standings_since");
-  private static final Sql STANDINGS_OF = Sql.of("people", "standings_of_users");
+  private static final Sql STANDINGS_OF = Sql.of("credentials", "read_standings");
   private static final Sql MAKE_ADMINS = Sql.of("users", "make_admins");
 
   private final PostgresDatabase database;
@@ -75,9 +75,10 @@ public final class PostgresUserStore implements UserStore {
                 isUnclaimed(connection)
                     ? created(connection, user, identity, by, null)
                     : new Admission.Outcome.NotAdmitted();
-            case Admission.Invited(TokenHash code) -> {
+            case Admission.Invited(TokenHash code, boolean adminsOnly) -> {
               Optional<InviteUse> invite =
-                  InviteUse.lock(connection, code, user.now()).filter(found -> !found.isUsedUp());
+                  InviteUse.lock(connection, code, user.now())
+                      .filter(found -> found.admits(adminsOnly));
               yield invite.isPresent()
                   ? created(connection, user, identity, by, invite.get())
                   : new Admission.Outcome.NotAdmitted();
@@ -138,12 +139,12 @@ public final class PostgresUserStore implements UserStore {
       case Admission.First() ->
           database.autocommit(
               "see whether somebody administers the server", PostgresUserStore::isUnclaimed);
-      case Admission.Invited(TokenHash code) ->
+      case Admission.Invited(TokenHash code, boolean adminsOnly) ->
           database.autocommit(
               "see whether an invitation is good",
               connection ->
                   InviteUse.find(connection, code, now)
-                      .filter(invite -> !invite.isUsedUp())
+                      .filter(invite -> invite.admits(adminsOnly))
                       .isPresent());
     };
   }
@@ -313,14 +314,13 @@ public final class PostgresUserStore implements UserStore {
   @Override
   public List<Standing> standings(Collection<UserId> ids) {
     return database.autocommit(
-        "find the status of users", connection -> standings(connection, ids, false));
+        "find the status of users", connection -> standings(connection, ids));
   }
 
-  static List<Standing> standings(Connection connection, Collection<UserId> ids, boolean withFormer)
+  static List<Standing> standings(Connection connection, Collection<UserId> ids)
       throws SQLException {
     try (Query statement = STANDINGS_OF.on(connection)) {
       statement.setLongs("user_ids", ids, UserId::value);
-      statement.set("with_former", withFormer);
       return statement.all(Rows::standing);
     }
   }

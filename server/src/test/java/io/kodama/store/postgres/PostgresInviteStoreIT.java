@@ -50,7 +50,7 @@ class PostgresInviteStoreIT {
         Actor.OPERATOR);
     List<Callable<Outcome>> calls = new ArrayList<>();
     for (int i = 0; i < 12; i++) {
-      calls.add(() -> come(new Admission.Invited(CODE)));
+      calls.add(() -> come(new Admission.Invited(CODE, false)));
     }
     int created = 0;
     try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
