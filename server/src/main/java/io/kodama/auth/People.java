@@ -45,6 +45,9 @@ public final class People {
   public Outcome change(UserId user, Change change, Actor by) {
     Outcome outcome = store.change(user, change, by, clock.instant());
     if (outcome instanceof Outcome.Done(_, Standing standing)) {
+      if (change.deactivated().isPresent()) {
+        revocations.refresh(); // the revoked sessions must be known before a reactivation is
+      }
       revocations.changed(standing);
     }
     return outcome;

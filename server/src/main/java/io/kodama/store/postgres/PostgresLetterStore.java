@@ -117,7 +117,7 @@ public final class PostgresLetterStore implements LetterStore {
   }
 
   /** False when too many wait. */
-  static boolean add(Connection connection, Subject subject, String language, Instant now)
+  private static boolean add(Connection connection, Subject subject, String language, Instant now)
       throws SQLException {
     return add(connection, subject, language, now, MOST);
   }
