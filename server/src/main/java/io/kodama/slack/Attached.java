@@ -16,7 +16,9 @@ public final class Attached {
   public static String toMarkdown(JsonNode attached, UnaryOperator<String> words) {
     List<String> parts = new ArrayList<>();
     parts.add(text(attached, "pretext", words));
-    parts.add(attached.path("author_name").asText(""));
+    parts.add(
+        Mrkdwn.linkOrLabel(
+            attached.path("author_link").asText(""), text(attached, "author_name", words)));
     String title = text(attached, "title", words);
     String address = attached.path("title_link").asText("");
     parts.add(title.isBlank() || address.isEmpty() ? bold(title) : Mrkdwn.link(address, title));
@@ -28,13 +30,15 @@ public final class Attached {
     }
     for (JsonNode action : attached.path("actions")) {
       String target = action.path("url").asText("");
-      parts.add(target.isEmpty() ? "" : Mrkdwn.link(target, action.path("text").asText(target)));
+      parts.add(target.isEmpty() ? "" : Mrkdwn.linkOrLabel(target, text(action, "text", words)));
     }
     parts.add(attached.path("image_url").asText(""));
     parts.removeIf(String::isBlank);
-    return parts.isEmpty() && attached.path("blocks").isEmpty()
-        ? text(attached, "fallback", words)
-        : String.join("\n", parts);
+    if (parts.isEmpty() && attached.path("blocks").isEmpty()) {
+      parts.add(text(attached, "fallback", words));
+    }
+    parts.add(text(attached, "footer", words));
+    return Blocks.join(parts.stream(), "\n");
   }
 
   private static String text(JsonNode node, String field, UnaryOperator<String> words) {

@@ -12,6 +12,11 @@ public interface Names {
 
   String channel(String id, @Nullable String label);
 
+  /** Returns the text for a mention of a user group. Kodama has none, so it notifies no user. */
+  default String group(String id, @Nullable String label) {
+    return label != null && label.startsWith("@") ? label : "@" + (label == null ? id : label);
+  }
+
   /**
    * What calls everybody in a channel.
    *

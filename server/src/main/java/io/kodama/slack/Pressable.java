@@ -17,13 +17,16 @@ import java.util.stream.Stream;
  */
 public record Pressable(String id, String label, String style) {
 
+  /** Levels of JSON nesting. Block Kit needs about half as many. */
+  private static final int MAX_DEPTH = 24;
+
   /** All of a message, in their order. Any thread. */
   public static List<Pressable> of(JsonNode message) {
     List<Pressable> found = new ArrayList<>();
     Set<String> ids = new HashSet<>();
-    addBlocks(message.path("blocks"), ids, found);
+    addBlocks(message.path("blocks"), 0, ids, found);
     for (JsonNode attachment : message.path("attachments")) {
-      addBlocks(attachment.path("blocks"), ids, found);
+      addBlocks(attachment.path("blocks"), 0, ids, found);
       for (JsonNode action : attachment.path("actions")) {
         String label = action.path("text").asText("");
         add(action, label, List.of("value", "name"), ids, found);
@@ -32,11 +35,12 @@ public record Pressable(String id, String label, String style) {
     return found;
   }
 
-  private static void addBlocks(JsonNode blocks, Set<String> ids, List<Pressable> found) {
-    for (JsonNode block : blocks) {
-      for (JsonNode element : block.path("elements")) {
-        String label = element.path("text").path("text").asText("");
-        add(element, label, List.of("action_id", "value"), ids, found);
+  /** A button can be an action, an accessory, or part of a card, a container or a table. */
+  private static void addBlocks(JsonNode node, int depth, Set<String> ids, List<Pressable> found) {
+    add(node, node.path("text").path("text").asText(""), List.of("action_id", "value"), ids, found);
+    if (depth < MAX_DEPTH) {
+      for (JsonNode child : node) {
+        addBlocks(child, depth + 1, ids, found);
       }
     }
   }
@@ -52,7 +56,9 @@ public record Pressable(String id, String label, String style) {
         .ifPresent(
             id -> {
               ids.add(id);
-              found.add(new Pressable(id, label, button.path("style").asText("")));
+              boolean hasEmoji = button.path("text").path("emoji").asBoolean(true);
+              String shown = hasEmoji ? Mrkdwn.emoji(label, EmojiNames::inText) : label;
+              found.add(new Pressable(id, shown, button.path("style").asText("")));
             });
   }
 }

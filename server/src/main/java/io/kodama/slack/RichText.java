@@ -1,14 +1,12 @@
 package io.kodama.slack;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.regex.Pattern;
+import java.time.Instant;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What people write in Slack's editor: parts of a text, each with its look. */
 final class RichText {
-
-  /** With blanks around it, which marks must not hold. */
-  private static final Pattern CORE = Pattern.compile("^(\\s*)(.*?)(\\s*)$", Pattern.DOTALL);
 
   private RichText() {}
 
@@ -66,16 +64,46 @@ final class RichText {
   private static String element(JsonNode element, Names names) {
     String text = element.path("text").asText();
     return switch (element.path("type").asText()) {
-      case "user" -> names.user(element.path("user_id").asText(), null);
+      case "text" -> element.path("style").path("code").asBoolean() ? text : literal(text);
+      case "user", "canvas_user_mention" -> names.user(element.path("user_id").asText(), null);
       case "channel" -> names.channel(element.path("channel_id").asText(), null);
-      case "usergroup" -> "@" + element.path("usergroup_id").asText();
+      case "usergroup" -> names.group(element.path("usergroup_id").asText(), null);
       case "broadcast" -> names.everybody(element.path("range").asText("here"));
       case "emoji" -> names.emoji(element.path("name").asText() + tone(element));
       case "link" -> Mrkdwn.link(element.path("url").asText(), text.isEmpty() ? null : text);
-      case "date" -> element.path("fallback").asText(text);
+      case "date" -> Mrkdwn.linkOrLabel(element.path("url").asText(""), date(element));
       case "color" -> element.path("value").asText();
-      default -> element.path("style").path("code").asBoolean() ? text : literal(text);
+      default -> reference(element, names);
     };
+  }
+
+  private static String date(JsonNode date) {
+    long seconds = Math.clamp(date.path("timestamp").asLong(), 0, Instant.MAX.getEpochSecond());
+    return date.path("fallback").asText(Instant.ofEpochSecond(seconds).toString());
+  }
+
+  /**
+   * Converts a reference to a message, a canvas, a list record, an item of an app or any newer
+   * object. Its URL and its label are both optional; without them, its ID remains.
+   */
+  private static String reference(JsonNode element, Names names) {
+    String label = literal(first(element, "text", "label", "title", "name"));
+    String link = Mrkdwn.linkOrLabel(element.path("url").asText(""), label);
+    if (!link.isEmpty()) {
+      return link;
+    }
+    String channel = first(element, "channel_id", "root_message_channel");
+    return channel.isEmpty()
+        ? first(element, "file_id", "team_id", "entity_id", "record_id", "workflow_id")
+        : names.channel(channel, null);
+  }
+
+  private static String first(JsonNode element, String... fields) {
+    return Stream.of(fields)
+        .map(field -> element.path(field).asText(""))
+        .filter(text -> !text.isEmpty())
+        .findFirst()
+        .orElse("");
   }
 
   private static String tone(JsonNode emoji) {
@@ -84,7 +112,7 @@ final class RichText {
   }
 
   /** Signs that would be marks, though somebody meant them as they are. */
-  private static String literal(String text) {
+  static String literal(String text) {
     String safe = text;
     for (String sign : new String[] {"*", "`"}) {
       if (safe.indexOf(sign) != safe.lastIndexOf(sign)) {
@@ -103,11 +131,19 @@ final class RichText {
             + (style.path("italic").asBoolean() ? "_" : "")
             + (style.path("strike").asBoolean() ? "~~" : "");
     String inner = style.path("code").asBoolean() ? "`" : "";
-    var core = CORE.matcher(text);
-    if ((mark.isEmpty() && inner.isEmpty()) || !core.matches()) {
+    if (mark.isEmpty() && inner.isEmpty()) {
       return text;
     }
+    // Markdown ignores marks that have white space on their inner side.
+    String core = text.strip();
+    int start = text.length() - text.stripLeading().length();
     String back = new StringBuilder(mark).reverse().toString();
-    return core.group(1) + mark + inner + core.group(2) + inner + back + core.group(3);
+    return text.substring(0, start)
+        + mark
+        + inner
+        + core
+        + inner
+        + back
+        + text.substring(start + core.length());
   }
 }

@@ -3,94 +3,66 @@ package io.kodama.slack;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a message of Slack says: its blocks, or else its text, and what is attached to it that is no
- * file. Any thread.
+ * Converts a Slack message to Markdown: its blocks or its text, followed by its attachments. Time
+ * and memory are linear in the size of the message. Thread-safe.
  */
 public final class SlackText {
 
-  private static final String GAP = "\n\n";
-
   private SlackText() {}
 
-  /** In Markdown; blank where it says nothing. */
+  /** Returns the message as Markdown, which is blank if the message has no content. */
   public static String of(JsonNode message, Names names) {
-    String blocks = blocks(message.path("blocks"), names);
-    String own =
-        blocks.isBlank() ? Mrkdwn.toMarkdown(message.path("text").asText(""), names) : blocks;
+    String text = message.path("text").asText("");
+    Names labelled = new LabelledNames(names, text);
+    String own = Blocks.toMarkdown(message.path("blocks"), text, labelled);
     List<String> parts = new ArrayList<>();
     parts.add(own);
     for (JsonNode attachment : message.path("attachments")) {
-      // What Slack shows of an address in the text is not what somebody said.
-      if (own.isBlank() || !attachment.hasNonNull("from_url")) {
-        String said = Attached.toMarkdown(attachment, words -> Mrkdwn.toMarkdown(words, names));
-        parts.add(together(Stream.of(said, blocks(attachment.path("blocks"), names)), "\n"));
+      if (isForward(attachment)) {
+        parts.add(forward(attachment, names));
+      } else if (own.isBlank() || !attachment.hasNonNull("from_url")) {
+        // An attachment with from_url is Slack's preview of a link that is already in the text.
+        parts.add(attachment(attachment, names));
       }
     }
-    return together(parts.stream(), GAP);
+    return Blocks.join(parts.stream(), Blocks.GAP);
   }
 
-  private static String together(Stream<String> parts, String between) {
-    return parts.filter(part -> !part.isBlank()).collect(Collectors.joining(between));
+  /** Returns mrkdwn, such as a channel topic, as plain text with its names and links resolved. */
+  public static String plain(String mrkdwn, Names names) {
+    return Mrkdwn.toPlainText(mrkdwn, names);
   }
 
-  private static String blocks(JsonNode blocks, Names names) {
-    List<String> parts = new ArrayList<>();
-    blocks.forEach(block -> parts.add(block(block, names)));
-    return together(parts.stream(), GAP);
+  /** Returns whether an attachment is a forwarded message, with its own text and files. */
+  public static boolean isForward(JsonNode attachment) {
+    return attachment.path("is_share").asBoolean();
   }
 
-  private static String block(JsonNode block, Names names) {
-    return switch (block.path("type").asText()) {
-      case "rich_text" -> RichText.toMarkdown(block, names);
-      case "header" -> Attached.bold(text(block.path("text"), names));
-      case "section" ->
-          together(
-              Stream.concat(
-                  Stream.of(text(block.path("text"), names)),
-                  Stream.concat(
-                      texts(block.path("fields"), names),
-                      Stream.of(button(block.path("accessory"), names)))),
-              "\n");
-      case "context" -> together(texts(block.path("elements"), names), " ");
-      case "actions" ->
-          together(block.path("elements").valueStream().map(e -> button(e, names)), " · ");
-      case "image" -> image(block, names);
-      case "markdown" -> block.path("text").asText("");
-      default -> "";
-    };
+  private static String attachment(JsonNode attachment, Names names) {
+    String fields = Attached.toMarkdown(attachment, words -> Mrkdwn.toMarkdown(words, names));
+    JsonNode blocks = attachment.path("blocks");
+    String fallback = attachment.path("fallback").asText("");
+    return blocks.isEmpty()
+        ? fields
+        : Blocks.join(Stream.of(fields, Blocks.toMarkdown(blocks, fallback, names)), "\n");
   }
 
-  private static Stream<String> texts(JsonNode elements, Names names) {
-    return elements
-        .valueStream()
-        .map(
-            element ->
-                element.path("type").asText().equals("image")
-                    ? "" // small ones beside a text
-                    : text(element, names));
-  }
-
-  private static String text(JsonNode text, Names names) {
-    String words = text.path("text").asText("");
-    return text.path("type").asText().equals("plain_text")
-        ? words
-        : Mrkdwn.toMarkdown(words, names);
-  }
-
-  /** One that leads somewhere; others work in Slack alone. */
-  private static String button(JsonNode button, Names names) {
-    String address = button.path("url").asText("");
-    return address.isEmpty() ? "" : Mrkdwn.link(address, text(button.path("text"), names));
-  }
-
-  private static String image(JsonNode image, Names names) {
-    String address = image.path("image_url").asText("");
-    String title = text(image.path("title"), names);
-    String label = title.isBlank() ? image.path("alt_text").asText("") : title;
-    return address.isEmpty() ? label : Mrkdwn.link(address, label.isBlank() ? null : label);
+  /** Returns a block quote with the author, the content and the link to the original. */
+  private static String forward(JsonNode share, Names names) {
+    String text = share.path("text").asText("");
+    JsonNode original = share.path("message_blocks").path(0).path("message").path("blocks");
+    JsonNode blocks = original.isEmpty() ? share.path("blocks") : original;
+    String content = Blocks.toMarkdown(blocks, text, new LabelledNames(names, text));
+    if (content.isBlank() && share.path("files").isEmpty()) {
+      content = Mrkdwn.toMarkdown(share.path("fallback").asText(""), names);
+    }
+    String author = share.path("author_name").asText(share.path("author_subname").asText(""));
+    String quoted =
+        Blocks.join(
+            Stream.of(Attached.bold(author), content, share.path("from_url").asText("")), "\n");
+    return quoted.isEmpty() ? "" : "> " + quoted.replace("\n", "\n> ");
   }
 }

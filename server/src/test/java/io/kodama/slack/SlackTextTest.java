@@ -1,13 +1,12 @@
 package io.kodama.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.Fuzz;
 import io.kodama.Seeds;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -135,7 +134,7 @@ class SlackTextTest {
   void shouldTakeNoLongerThanATextIsLong() {
     for (String part : List.of("*a ", "`", "```", "<", "~ ~", ":a", "*~`<", "<a|")) {
       JsonNode message = JSON.createObjectNode().put("text", part.repeat(40_000));
-      assertTimeout(Duration.ofSeconds(2), () -> SlackText.of(message, NAMES), part);
+      Fuzz.capped(part, () -> SlackText.of(message, NAMES));
     }
   }
 }
