@@ -1,15 +1,17 @@
 package io.kodama.imports.slack;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kodama.imports.Archive;
+import io.kodama.imports.JsonRecords;
+import io.kodama.imports.Report;
 import io.kodama.imports.Source.LeftOut;
 import io.kodama.imports.Source.Sink;
 import io.kodama.imports.SourceMessage.SourceFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.util.Optional;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * The team's own emoji. Slack leaves them out of an export; who wants them puts beside it what its
@@ -21,32 +23,46 @@ final class SlackEmoji {
   private static final String FILE = "emoji.json";
   private static final String PICTURES = "emojis/";
   private static final String ALIAS = "alias:";
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private SlackEmoji() {}
 
-  static void tell(Archive archive, Sink sink) throws IOException {
+  /**
+   * @param used receives the path of each file of the export that is used
+   */
+  static void read(Archive archive, Sink sink, Consumer<String> used) throws IOException {
     if (!archive.has(FILE)) {
       return;
     }
-    try (InputStream text = archive.open(FILE)) {
-      JsonNode answer = JSON.readTree(text);
-      JsonNode all = answer.has("ok") ? answer.path("emoji") : answer;
-      all.properties().forEach(one -> sink.emoji(emoji(archive, all, one.getKey())));
-    } catch (JsonProcessingException e) {
-      sink.leftOut(LeftOut.BROKEN, FILE);
+    used.accept(FILE);
+    JsonNode answer =
+        JsonRecords.document(archive.open(FILE), FILE).orElse(MissingNode.getInstance());
+    JsonNode all = answer.has("ok") ? answer.path("emoji") : answer;
+    if (!all.isObject()) {
+      sink.leftOut(Report.Kind.EMOJI, LeftOut.BROKEN, FILE);
+    }
+    Map<String, String> images = images(archive);
+    for (var entry : all.properties()) {
+      String url = url(entry.getValue());
+      String meant = url.startsWith(ALIAS) ? url.substring(ALIAS.length()) : entry.getKey();
+      String address = all.has(meant) ? url(all.path(meant)) : url;
+      String image = images.get(meant);
+      if (image != null) {
+        used.accept(image);
+      }
+      sink.emoji(new SourceFile(entry.getKey(), image, address.isEmpty() ? null : address));
     }
   }
 
-  private static SourceFile emoji(Archive archive, JsonNode all, String name) {
-    String url = url(all.path(name));
-    String meant = url.startsWith(ALIAS) ? url.substring(ALIAS.length()) : name;
-    Optional<String> picture =
-        archive.names().stream()
-            .filter(file -> file.startsWith(PICTURES + meant + "."))
-            .findFirst();
-    String address = all.has(meant) ? url(all.path(meant)) : url;
-    return new SourceFile(name, picture.orElse(null), address.isEmpty() ? null : address);
+  /** Returns the paths of the images by emoji name. */
+  private static Map<String, String> images(Archive archive) {
+    Map<String, String> images = new HashMap<>();
+    for (String file : archive.names()) {
+      int dot = file.lastIndexOf('.');
+      if (file.startsWith(PICTURES) && dot > 0) {
+        images.putIfAbsent(file.substring(PICTURES.length(), dot), file);
+      }
+    }
+    return images;
   }
 
   /** Some tools write more than the address. */

@@ -2,24 +2,23 @@ package io.kodama.imports.slack;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.imports.NamedPeople;
+import io.kodama.imports.Report;
 import io.kodama.imports.Source.LeftOut;
 import io.kodama.imports.Source.Sink;
 import io.kodama.imports.SourceMessage;
 import io.kodama.imports.SourceMessage.SourceFile;
 import io.kodama.imports.SourceMessage.SourceReaction;
-import io.kodama.imports.SourcePerson;
-import io.kodama.slack.EmojiNames;
 import io.kodama.slack.Names;
 import io.kodama.slack.SlackText;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
 
 /** Makes messages of what a day's file says. One thread. */
 final class SlackMessages {
@@ -64,50 +63,33 @@ final class SlackMessages {
 
   private static final Set<String> DELETED = Set.of("tombstone", "message_deleted");
   private static final long MICROS = 1_000_000;
+  private static final Pattern TS = Pattern.compile("\\d{1,12}(?:\\.\\d{1,19})?");
+
+  /** For each message. Slack lists only the first users of a reaction, but counts all. */
+  private static final int MAX_UNLISTED_REACTIONS = 1_000;
 
   private final SlackPeople people;
+  private final SlackRooms rooms;
   private final Names names;
-  private final Map<String, String> uploads;
-  private final Set<String> pins;
+  private final Function<String, Optional<String>> uploads;
   private final Sink sink;
 
   /**
-   * @param uploads where the files are that came along, by their ids
+   * @param uploads returns the path of a file in the export by its ID
    */
   SlackMessages(
-      SlackPeople people,
-      Function<String, Optional<String>> channels,
-      Map<String, String> uploads,
-      Set<String> pins,
-      Sink sink) {
+      SlackPeople people, SlackRooms rooms, Function<String, Optional<String>> uploads, Sink sink) {
     this.people = people;
+    this.rooms = rooms;
+    this.names = new SlackNames(people, rooms, true);
     this.uploads = uploads;
-    this.pins = pins;
     this.sink = sink;
-    this.names =
-        new Names() {
-          @Override
-          public String user(String id, @Nullable String label) {
-            String written =
-                "@" + people.username(id).or(() -> Optional.ofNullable(label)).orElse(id);
-            return NamedPeople.name(SlackPeople.id(id), written.replaceFirst("^@@", "@"));
-          }
-
-          @Override
-          public String channel(String id, @Nullable String label) {
-            return "#" + channels.apply(id).or(() -> Optional.ofNullable(label)).orElse(id);
-          }
-
-          @Override
-          public String emoji(String name) {
-            return EmojiNames.inText(name);
-          }
-        };
   }
 
-  void tell(String room, JsonNode message, String file) throws IOException {
+  void read(String room, JsonNode message, String file) throws IOException {
+    people.noteBotName(message);
     String kind = message.path("subtype").asText("");
-    String ts = message.path("ts").asText("");
+    String ts = SlackFields.name(message.path("ts"));
     Optional<Long> time = micros(ts);
     String place = file + (ts.isEmpty() ? "" : ", ts " + ts);
     if (DELETED.contains(kind)) {
@@ -123,14 +105,12 @@ final class SlackMessages {
         sink.leftOut(LeftOut.EMPTY, place);
         return;
       }
-      SourcePerson author = people.author(message);
-      sink.person(author);
-      String thread = message.path("thread_ts").asText(ts);
+      String thread = SlackFields.name(message.path("thread_ts"), message.path("ts"));
       boolean isReply = !thread.equals(ts);
       sink.message(
           new SourceMessage(
               "slack:" + room,
-              author.id(),
+              people.author(message),
               time.get() / 1000,
               isReply ? Math.max(time.get(), micros(thread).orElse(0L)) : time.get(),
               ts,
@@ -138,8 +118,8 @@ final class SlackMessages {
               kind.equals("thread_broadcast") || kind.equals("reply_broadcast"),
               text,
               micros(message.path("edited").path("ts").asText("")).orElse(0L) / 1000,
-              !message.path("pinned_to").isEmpty() || pins.contains(room + "/" + ts),
-              reactions(message),
+              !message.path("pinned_to").isEmpty() || rooms.isPinned(room, ts),
+              reactions(message, place),
               files));
     }
   }
@@ -164,39 +144,55 @@ final class SlackMessages {
     return node;
   }
 
-  private static List<SourceReaction> reactions(JsonNode message) {
+  private List<SourceReaction> reactions(JsonNode message, String place) {
     List<SourceReaction> reactions = new ArrayList<>();
+    int unlisted = 0;
     for (JsonNode reaction : message.path("reactions")) {
-      for (JsonNode user : reaction.path("users")) {
-        reactions.add(
-            new SourceReaction(reaction.path("name").asText(), SlackPeople.id(user.asText())));
+      String name = SlackFields.name(reaction.path("name"));
+      JsonNode users = reaction.path("users");
+      for (JsonNode user : users) {
+        reactions.add(new SourceReaction(name, SlackPeople.id(SlackFields.name(user))));
+      }
+      int count = reaction.path("count").asInt();
+      for (int i = users.size(); i < count && unlisted < MAX_UNLISTED_REACTIONS; i++, unlisted++) {
+        String what = place + ": the user of a :" + name + ": reaction";
+        sink.leftOut(Report.Kind.REACTIONS, LeftOut.NOBODY, what);
       }
     }
     return reactions;
   }
 
+  /** Returns the files of a message and of the messages that it forwards, each once. */
   private List<SourceFile> files(JsonNode message) {
-    List<SourceFile> files = new ArrayList<>();
     List<JsonNode> all = new ArrayList<>();
     message.path("files").forEach(all::add);
     if (message.hasNonNull("file") && all.isEmpty()) { // as it was until 2018
       all.add(message.path("file"));
     }
+    for (JsonNode attachment : message.path("attachments")) {
+      if (SlackText.isForward(attachment)) {
+        attachment.path("files").forEach(all::add);
+      }
+    }
+    List<SourceFile> files = new ArrayList<>();
+    Set<String> ids = new HashSet<>();
     for (JsonNode file : all) {
-      String id = file.path("id").asText();
-      String url = file.path("url_private_download").asText(file.path("url_private").asText(""));
-      files.add(
-          new SourceFile(
-              file.path("name").asText(file.path("title").asText(id)),
-              uploads.get(id),
-              url.isEmpty() ? null : url));
+      String id = SlackFields.name(file.path("id"));
+      if (id.isEmpty() || ids.add(id)) {
+        String url = file.path("url_private_download").asText(file.path("url_private").asText(""));
+        files.add(
+            new SourceFile(
+                file.path("name").asText(file.path("title").asText(id)),
+                uploads.apply(id).orElse(null),
+                url.isEmpty() ? null : url));
+      }
     }
     return files;
   }
 
   /** A time is seconds with a point in them, and the id of a message too. */
   private static Optional<Long> micros(String ts) {
-    if (ts.length() > 32 || !ts.matches("\\d{1,12}(\\.\\d+)?")) {
+    if (!TS.matcher(ts).matches()) {
       return Optional.empty();
     }
     return Optional.of(new BigDecimal(ts).multiply(BigDecimal.valueOf(MICROS)).longValue());

@@ -1,73 +1,178 @@
 package io.kodama.imports.slack;
 
+import static io.kodama.imports.slack.SlackFields.name;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.imports.Source.LeftOut;
+import io.kodama.imports.Source.Sink;
 import io.kodama.imports.SourcePerson;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Who is in a workspace, and who wrote there without being in it. One thread. */
+/** The users and bots of an export, including authors that it does not list. Not thread-safe. */
 final class SlackPeople {
 
   private static final String UNKNOWN = "unknown";
+  private static final String SLACKBOT = "USLACKBOT";
 
+  /** As in "added an integration to this channel: {@code <https://…/services/B1|github>}". */
+  private static final Pattern BOT_LINK = Pattern.compile("/services/(\\w{1,32})\\|([^<>]{1,80})>");
+
+  private final Sink sink;
   private final Map<String, String> usernames = new HashMap<>();
-  private final Map<String, String> bots = new HashMap<>();
+  private final Set<String> guests = new HashSet<>();
+  private final Map<String, String> usersByBot = new HashMap<>();
+  private final Map<String, String> botNames = new HashMap<>();
+
+  /** Bots that wrote a message without a name in it. A later record may name them. */
+  private final Set<String> namelessBots = new LinkedHashSet<>();
+
+  SlackPeople(Sink sink) {
+    this.sink = sink;
+  }
 
   static String id(String slackId) {
     return "slack:" + slackId;
   }
 
-  SourcePerson add(JsonNode user) {
-    String id = user.path("id").asText();
-    JsonNode profile = user.path("profile");
-    String username = user.path("name").asText(id);
-    usernames.put(id, username);
-    if (!profile.path("bot_id").asText("").isEmpty()) {
-      bots.put(profile.path("bot_id").asText(), id);
+  /** Notes a guest, who then stays a guest even if another list of the export disagrees. */
+  void noteGuest(JsonNode user) {
+    if (isGuest(user)) {
+      guests.add(name(user.path("id")));
+      SlackFields.checkCount(guests.size(), "guests");
     }
-    String name =
-        first(
-            profile.path("real_name"),
-            user.path("real_name"),
-            profile.path("display_name"),
-            user.path("name"));
-    String email = profile.path("email").asText("");
-    return new SourcePerson(
-        id(id),
-        username,
-        name.isEmpty() ? username : name,
-        email.isEmpty() ? null : email,
-        !user.path("deleted").asBoolean());
   }
 
-  private static String first(JsonNode... texts) {
-    return Stream.of(texts)
-        .map(text -> text.asText("").strip())
-        .filter(text -> !text.isEmpty())
-        .findFirst()
-        .orElse("");
+  /** Multi-channel guests, single-channel guests and users of other organizations. */
+  private static boolean isGuest(JsonNode user) {
+    return user.path("is_restricted").asBoolean()
+        || user.path("is_ultra_restricted").asBoolean()
+        || user.path("is_stranger").asBoolean()
+        || user.path("is_external").asBoolean();
+  }
+
+  /** Reads an entry of a user list. The first entry for an ID wins. */
+  void add(JsonNode user, String place) {
+    String id = name(user.path("id"));
+    if (id.isEmpty()) {
+      sink.leftOut(LeftOut.NOBODY, place);
+      return;
+    }
+    JsonNode profile = user.path("profile");
+    String username = name(user.path("name"), user.path("id"));
+    String name =
+        name(profile.path("real_name"), user.path("real_name"), profile.path("display_name"));
+    String email = name(profile.path("email"));
+    boolean isBot =
+        user.path("is_bot").asBoolean()
+            || user.path("is_workflow_bot").asBoolean()
+            || id.equals(SLACKBOT);
+    sink.person(
+        new SourcePerson(
+            id(id),
+            username,
+            name.isEmpty() ? username : name,
+            email.isEmpty() ? null : email,
+            !user.path("deleted").asBoolean(),
+            isBot
+                ? SourcePerson.Type.BOT
+                : isGuest(user) || guests.contains(id)
+                    ? SourcePerson.Type.GUEST
+                    : SourcePerson.Type.MEMBER));
+    String bot = name(profile.path("bot_id"));
+    if (usernames.putIfAbsent(id, username) == null && !bot.isEmpty()) {
+      usersByBot.put(bot, id);
+    }
   }
 
   Optional<String> username(String id) {
     return Optional.ofNullable(usernames.get(id));
   }
 
-  /** Who wrote a message: somebody, or a program that has a name in the message alone. */
-  SourcePerson author(JsonNode message) {
-    String user = first(message.path("user"), message.path("bot_profile").path("user_id"));
-    String bot = message.path("bot_id").asText("");
-    String id = user.isEmpty() ? bots.getOrDefault(bot, "") : user;
-    if (!id.isEmpty()) {
-      JsonNode profile = message.path("user_profile");
-      String username = username(id).orElseGet(() -> first(profile.path("name")));
-      String shown = username.isEmpty() ? id : username;
-      String name = first(profile.path("real_name"), profile.path("display_name"));
-      return new SourcePerson(id(id), shown, name.isEmpty() ? shown : name, null);
+  /** Learns the name of a bot from a message or from a notice such as {@code bot_add}. */
+  void noteBotName(JsonNode message) {
+    String bot = name(message.path("bot_id"));
+    String subtype = message.path("subtype").asText("");
+    String profile = name(message.path("bot_profile").path("name"));
+    if (!profile.isEmpty()) {
+      botNames.put(bot, profile);
+    } else if (subtype.equals("bot_message")) {
+      String username = name(message.path("username"));
+      if (!username.isEmpty()) {
+        botNames.putIfAbsent(bot, username);
+      }
+    } else if (subtype.startsWith("bot_")) {
+      Matcher link = BOT_LINK.matcher(message.path("text").asText(""));
+      if (link.find()) {
+        botNames.put(link.group(1), link.group(2));
+      }
     }
-    String name = first(message.path("username"), message.path("bot_profile").path("name"));
-    String shown = name.isEmpty() ? (bot.isEmpty() ? UNKNOWN : bot) : name;
-    return new SourcePerson(id(bot + "/" + shown), shown, shown, null);
+    SlackFields.checkCount(botNames.size() + namelessBots.size(), "bots");
+  }
+
+  /** Returns the ID of a message's author, and passes an unlisted author to the sink. */
+  String author(JsonNode message) {
+    String bot = name(message.path("bot_id"));
+    String user =
+        name(
+            message.path("comment").path("user"),
+            message.path("user"),
+            message.path("bot_profile").path("user_id"));
+    if (user.isEmpty()) {
+      user =
+          bot.isEmpty()
+              ? name(message.path("file").path("user"))
+              : usersByBot.getOrDefault(bot, "");
+    }
+    if (!user.isEmpty()) {
+      if (!usernames.containsKey(user)) {
+        sink.person(unlisted(user, message));
+      }
+      return id(user);
+    }
+    String name = name(message.path("username"), message.path("bot_profile").path("name"));
+    if (name.isEmpty() && !bot.isEmpty()) {
+      namelessBots.add(bot);
+      return id(bot + "/" + bot);
+    }
+    SourcePerson author =
+        name.isEmpty()
+            ? new SourcePerson(id("/" + UNKNOWN), UNKNOWN, UNKNOWN, null)
+            : bot(bot + "/" + name, name);
+    sink.person(author);
+    return author.id();
+  }
+
+  private static SourcePerson unlisted(String id, JsonNode message) {
+    if (id.equals(SLACKBOT)) {
+      return new SourcePerson(id(id), "slackbot", "Slackbot", null).as(SourcePerson.Type.BOT);
+    }
+    JsonNode profile = message.path("user_profile");
+    String app = name(message.path("bot_profile").path("name"));
+    if (profile.isEmpty() && !app.isEmpty()) {
+      return bot(id, app);
+    }
+    String username = name(profile.path("name"));
+    String shown = username.isEmpty() ? id : username;
+    String name = name(profile.path("real_name"), profile.path("display_name"));
+    return new SourcePerson(id(id), shown, name.isEmpty() ? shown : name, null)
+        .as(isGuest(profile) ? SourcePerson.Type.GUEST : SourcePerson.Type.MEMBER);
+  }
+
+  private static SourcePerson bot(String id, String name) {
+    return new SourcePerson(id(id), name, name, null).as(SourcePerson.Type.BOT);
+  }
+
+  /** Passes the bots without a name in their messages to the sink. Call after the last message. */
+  void finish() {
+    for (String bot : namelessBots) {
+      sink.person(bot(bot + "/" + bot, botNames.getOrDefault(bot, bot)));
+    }
   }
 }

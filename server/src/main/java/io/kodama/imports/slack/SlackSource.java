@@ -1,71 +1,50 @@
 package io.kodama.imports.slack;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.imports.Archive;
+import io.kodama.imports.JsonRecords;
+import io.kodama.imports.Report.Kind;
 import io.kodama.imports.Source;
+import io.kodama.imports.SourceMessage;
+import io.kodama.imports.SourcePerson;
 import io.kodama.imports.SourceRoom;
-import java.io.BufferedReader;
+import io.kodama.slack.Names;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Consumer;
 
 /**
- * Slack's export: lists of people and conversations, and a folder for each conversation with a file
- * for each day.
+ * Reads the export of a Slack workspace or Enterprise Grid organization; see {@link SlackLayout}.
+ * Every file of the export is either read or reported as skipped.
  */
 public final class SlackSource implements Source {
 
-  /** Lists of conversations, with who may see those in them. */
-  private static final Map<String, SourceRoom.Kind> LISTS =
-      Map.of(
-          "channels.json", SourceRoom.Kind.CHANNEL,
-          "groups.json", SourceRoom.Kind.GROUP,
-          "mpims.json", SourceRoom.Kind.GROUP,
-          "dms.json", SourceRoom.Kind.DIRECT);
+  private static final String CHANNELS = "channels.json";
+  private static final String DIRECT = "dms.json";
+  private static final List<String> ROOMS = List.of(CHANNELS, "groups.json", "mpims.json", DIRECT);
+  private static final List<String> USERS = List.of("users.json", "org_users.json");
 
-  private static final List<String> PEOPLE = List.of("users.json", "org_users.json");
-  private static final Pattern DAY = Pattern.compile("(.+)/\\d{4}-\\d\\d-\\d\\d\\.json");
-  private static final ObjectMapper JSON = new ObjectMapper();
-  private static final char MARK = '\uFEFF';
+  /** Lists of objects that Kodama does not have. The report names each entry. */
+  private static final List<String> DOCUMENTS =
+      List.of("canvases.json", "lists.json", "huddle_transcripts.json");
 
   private final Archive archive;
-  private final SlackPeople people = new SlackPeople();
-  private final Map<String, String> channelNames = new HashMap<>();
-  private final Map<String, String> roomsByFolder = new HashMap<>();
-  private final Map<String, String> uploads = new HashMap<>();
-
-  /** Messages that a conversation says are pinned: {@code room/ts}. */
-  private final Set<String> pins = new HashSet<>();
+  private final SlackLayout layout;
+  private final Set<String> unread;
 
   public SlackSource(Archive archive) {
     this.archive = archive;
-    for (String file : archive.names()) {
-      String[] parts = file.split("/", 3);
-      if (parts.length == 3 && parts[0].equals("__uploads")) {
-        uploads.putIfAbsent(parts[1], file);
-      }
-    }
+    this.layout = new SlackLayout(archive);
+    this.unread = new LinkedHashSet<>(archive.names());
   }
 
-  /** Whether a file of this name tells that it is such an export. */
+  /** Returns whether a file with this name identifies a Slack export. */
   public static boolean isList(String file) {
-    return PEOPLE.contains(file) || LISTS.containsKey(file);
+    return USERS.contains(file) || ROOMS.contains(file);
   }
 
   @Override
@@ -75,93 +54,101 @@ public final class SlackSource implements Source {
 
   @Override
   public void read(Sink sink) throws IOException {
-    for (String list : PEOPLE) {
-      each(list, sink, user -> sink.person(people.add(user)));
+    SlackPeople people = new SlackPeople(sink);
+    SlackRooms rooms = new SlackRooms(layout, sink);
+    preview(USERS, people::noteGuest);
+    for (String file : layout.find(USERS)) {
+      each(file, Kind.PEOPLE, sink, people::add);
     }
-    for (var list : LISTS.entrySet()) {
-      each(list.getKey(), sink, room -> sink.room(room(room, list.getValue())));
-    }
-    SlackEmoji.tell(archive, sink);
-    SlackMessages messages =
-        new SlackMessages(
-            people, id -> Optional.ofNullable(channelNames.get(id)), uploads, pins, sink);
-    for (String file : archive.names()) {
-      Matcher day = DAY.matcher(file);
-      if (day.matches() && !file.startsWith("__uploads/")) {
-        String room = roomOf(day.group(1), sink);
-        each(file, sink, message -> messages.tell(room, message, file));
-      }
+    readRooms(rooms, new SlackNames(people, rooms, false), sink);
+    SlackEmoji.read(archive, sink, unread::remove);
+    readMessages(new SlackMessages(people, rooms, this::upload, sink), rooms, sink);
+    people.finish();
+    reportUnread(sink);
+  }
+
+  private void readRooms(SlackRooms rooms, Names names, Sink sink) throws IOException {
+    preview(ROOMS, rooms::noteName);
+    for (String file : layout.find(ROOMS)) {
+      String workspace = layout.workspaceOf(file);
+      SourceRoom.Kind kind =
+          switch (file.substring(workspace.length())) {
+            case CHANNELS -> SourceRoom.Kind.CHANNEL;
+            case DIRECT -> SourceRoom.Kind.DIRECT;
+            default -> SourceRoom.Kind.GROUP;
+          };
+      each(file, Kind.ROOMS, sink, (room, place) -> rooms.add(room, kind, workspace, names, place));
     }
   }
 
-  private SourceRoom room(JsonNode room, SourceRoom.Kind kind) {
-    String id = room.path("id").asText();
-    String name = room.path("name").asText("");
-    if (!name.isEmpty()) {
-      channelNames.put(id, name);
-      roomsByFolder.put(Archive.normal(name), id);
-    }
-    roomsByFolder.putIfAbsent(id, id);
-    room.path("pins").forEach(pin -> pins.add(id + "/" + pin.path("id").asText()));
-    List<String> members = new ArrayList<>();
-    room.path("members").forEach(member -> members.add(SlackPeople.id(member.asText())));
-    boolean isOfPeople = name.isEmpty() || name.startsWith("mpdm-");
-    return new SourceRoom(
-        "slack:" + id,
-        kind == SourceRoom.Kind.DIRECT && members.size() != 2 ? SourceRoom.Kind.GROUP : kind,
-        isOfPeople ? null : name,
-        members,
-        room.hasNonNull("creator") ? SlackPeople.id(room.path("creator").asText()) : null,
-        room.path("is_archived").asBoolean());
-  }
-
-  /** A conversation that stands in no list is for those who wrote there. */
-  private String roomOf(String folder, Sink sink) {
-    String id = roomsByFolder.get(folder);
-    if (id != null) {
-      return id;
-    }
-    roomsByFolder.put(folder, folder);
-    sink.room(
-        new SourceRoom("slack:" + folder, SourceRoom.Kind.GROUP, folder, List.of(), null, false));
-    return folder;
-  }
-
-  private interface Hearer {
-    void hear(JsonNode record) throws IOException;
-  }
-
-  /** Each record of a list, one at a time. One that breaks off ends the list, not the import. */
-  private void each(String file, Sink sink, Hearer hearer) throws IOException {
-    if (!archive.has(file)) {
-      return;
-    }
-    int record = 1;
-    try (Reader text = text(archive.open(file));
-        JsonParser json = JSON.createParser(text)) {
-      if (json.nextToken() != JsonToken.START_ARRAY) {
-        sink.leftOut(LeftOut.BROKEN, file);
-        return;
-      }
-      while (json.nextToken() == JsonToken.START_OBJECT) {
-        JsonNode node = JSON.readTree(json);
-        hearer.hear(node);
-        record++;
-      }
-    } catch (JsonEOFException e) {
-      sink.leftOut(LeftOut.CUT_OFF, "%s, record %d".formatted(file, record));
-    } catch (JsonProcessingException e) {
-      sink.leftOut(LeftOut.BROKEN, "%s, record %d".formatted(file, record));
+  private void readMessages(SlackMessages messages, SlackRooms rooms, Sink sink)
+      throws IOException {
+    for (String file : layout.days()) {
+      Optional<String> room = rooms.inFolder(SlackLayout.folder(file));
+      each(
+          file,
+          Kind.MESSAGES,
+          sink,
+          (message, place) -> {
+            if (room.isPresent()) {
+              messages.read(room.get(), message, file);
+            } else {
+              sink.leftOut(LeftOut.UNSUPPORTED, place + " (a comment on a canvas or file)");
+            }
+          });
     }
   }
 
-  private static Reader text(InputStream bytes) throws IOException {
-    BufferedReader text = new BufferedReader(new InputStreamReader(bytes, StandardCharsets.UTF_8));
-    text.mark(1);
-    if (text.read() != MARK) {
-      text.reset();
+  private Optional<String> upload(String fileId) {
+    Optional<String> path = layout.upload(fileId);
+    path.ifPresent(unread::remove);
+    return path;
+  }
+
+  private void reportUnread(Sink sink) throws IOException {
+    for (String file : layout.find(DOCUMENTS)) {
+      each(
+          file,
+          Kind.OTHER,
+          sink,
+          (document, place) -> {
+            String title = SlackFields.name(document.path("title"), document.path("name"));
+            String named = title.isEmpty() ? place : "%s (%s)".formatted(place, title);
+            sink.leftOut(Kind.OTHER, LeftOut.UNSUPPORTED, named);
+          });
     }
-    return text;
+    unread.forEach(file -> sink.leftOut(Kind.OTHER, LeftOut.UNSUPPORTED, file));
+  }
+
+  private void each(String file, Kind kind, Sink sink, JsonRecords.Handler handler)
+      throws IOException {
+    unread.remove(file);
+    JsonRecords.array(archive.open(file), file, kind, sink, handler);
+  }
+
+  /** Reads lists ahead of their turn. Malformed records are reported in the second pass. */
+  private void preview(List<String> lists, Consumer<JsonNode> action) throws IOException {
+    for (String file : layout.find(lists)) {
+      each(file, Kind.OTHER, new Discarding(), (record, _) -> action.accept(record));
+    }
+  }
+
+  private static final class Discarding implements Sink {
+
+    @Override
+    public void person(SourcePerson person) {}
+
+    @Override
+    public void room(SourceRoom room) {}
+
+    @Override
+    public void message(SourceMessage message) {}
+
+    @Override
+    public void emoji(SourceMessage.SourceFile emoji) {}
+
+    @Override
+    public void leftOut(Kind kind, LeftOut reason, String place) {}
   }
 
   @Override
