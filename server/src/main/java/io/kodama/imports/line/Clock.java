@@ -1,5 +1,6 @@
 package io.kodama.imports.line;
 
+import java.text.Normalizer;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
@@ -10,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Days and times of day, as phones and computers write them in Japanese and English. */
@@ -18,40 +20,59 @@ final class Clock {
   private static final Pattern DAY =
       Pattern.compile(
           "(?:(?<before>\\p{L}{3,9}),? )?(\\d{1,4})[./年-](\\d{1,2})[./月-](\\d{1,4})日?"
-              + "(?: ?\\(?(?<after>\\p{L}{1,9})\\)?)?\\s*");
+              + "(?:,? ?\\(?(?<after>\\p{L}{1,9})\\)?)?");
 
+  /** Recent systems put a narrow no-break space between the time and AM or PM. */
   private static final Pattern TIME =
       Pattern.compile(
-          "(?<half>午前|午後|[AP]M ?)?(\\d{1,2}):(\\d\\d)(?: ?(?<late>[AaPp][Mm]))?(?<gap>[\t ])(?<rest>.*)",
-          Pattern.DOTALL);
+          "(?:(?<half>午前|午後|[AP]M)\\p{Zs}?)?(\\d{1,2}):(\\d\\d)(?:\\p{Zs}?(?<late>[AaPp][Mm]))?"
+              + "(?<gap>[\t \u00A0])");
+
+  private static final Pattern DIGITS = Pattern.compile("\\d+");
+  private static final Pattern LETTERS = Pattern.compile("\\p{L}+");
 
   /** Longest line that can be a day. */
   private static final int LONGEST_DAY = 40;
 
   private Clock() {}
 
-  /** The day that a line names and nothing else; empty when it does not. */
-  static Optional<LocalDate> day(String line) {
-    Matcher day = DAY.matcher(line.length() > LONGEST_DAY ? "" : line);
+  /**
+   * A line that has nothing but a date. The two readings are equal unless the date is ambiguous,
+   * like 01/06/2024, and the weekday does not decide it.
+   *
+   * @param shape the punctuation of the line, which all date headings of a file share
+   * @param order 1 if the date shows that the day comes first, -1 for the month, and otherwise 0
+   */
+  record Day(LocalDate monthFirst, LocalDate dayFirst, String shape, int order) {}
+
+  static Optional<Day> day(String line) {
+    if (line.length() > LONGEST_DAY) {
+      return Optional.empty();
+    }
+    String text = Normalizer.normalize(line, Normalizer.Form.NFKC).strip();
+    Matcher day = DAY.matcher(text);
     if (!day.matches()) {
       return Optional.empty();
     }
+    String shape = LETTERS.matcher(DIGITS.matcher(text).replaceAll("0")).replaceAll("a");
     int first = Integer.parseInt(day.group(2));
     int second = Integer.parseInt(day.group(3));
     int third = Integer.parseInt(day.group(4));
     if (first > 31) {
-      return date(first, second, third);
+      return date(first, second, third).map(date -> new Day(date, date, shape, 0));
     }
-    // The month comes first, unless the day of the week knows better.
     String weekday = day.group("before") == null ? day.group("after") : day.group("before");
-    List<Optional<LocalDate>> readings =
-        List.of(date(third, first, second), date(third, second, first));
-    return readings.stream()
-        .flatMap(Optional::stream)
-        .filter(date -> isOn(date, weekday))
-        .findFirst()
-        .or(() -> readings.getFirst())
-        .or(() -> readings.getLast());
+    List<LocalDate> valid =
+        Stream.of(date(third, first, second), date(third, second, first))
+            .flatMap(Optional::stream)
+            .toList();
+    List<LocalDate> onWeekday = valid.stream().filter(date -> isOn(date, weekday)).toList();
+    List<LocalDate> readings = onWeekday.isEmpty() ? valid : onWeekday;
+    if (readings.isEmpty()) {
+      return Optional.empty();
+    }
+    int order = readings.size() > 1 ? 0 : readings.getFirst().getDayOfMonth() == first ? 1 : -1;
+    return Optional.of(new Day(readings.getFirst(), readings.getLast(), shape, order));
   }
 
   private static boolean isOn(LocalDate date, @Nullable String weekday) {
@@ -79,7 +100,7 @@ final class Clock {
 
   static Optional<Timed> timed(String line) {
     Matcher timed = TIME.matcher(line);
-    if (line.isEmpty() || line.length() > 1 << 20 || !timed.matches()) {
+    if (!timed.lookingAt()) {
       return Optional.empty();
     }
     int hour = Integer.parseInt(timed.group(2));
@@ -89,10 +110,13 @@ final class Clock {
       boolean isLate = half.equals("午後") || half.toLowerCase(Locale.ROOT).startsWith("p");
       hour = hour % 12 + (isLate ? 12 : 0);
     }
-    return hour > 23 || minute > 59
+    // Some locales write the hour after midnight as 24.
+    return hour > 24 || minute > 59
         ? Optional.empty()
         : Optional.of(
             new Timed(
-                LocalTime.of(hour, minute), timed.group("gap").equals("\t"), timed.group("rest")));
+                LocalTime.of(hour % 24, minute),
+                timed.group("gap").equals("\t"),
+                line.substring(timed.end())));
   }
 }

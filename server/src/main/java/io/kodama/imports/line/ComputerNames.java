@@ -18,12 +18,18 @@ final class ComputerNames {
   /** What the application tells, though blanks make it look like somebody's words. */
   private static final Pattern NOTICE =
       Pattern.compile(
-          ".*(unsent a message|(joined|left|created) the (group|chat)|to the group|the group (name|photo|icon).*"
+          ".*(unsent a message|(joined|left|created) the (group|chat)|(added|invited) .* to the group"
+              + "|changed the group('s)? (name|photo|icon).*"
               + "|メッセージの送信を取り消しました|グループに参加しました|グループを退会しました"
               + "|グループに追加しました|グループを作成しました|グループに招待しました|退会させました"
               + "|(グループ名|グループアイコン|グループのアイコン)を.*変更しました)[.。]?");
 
   private static final int LONGEST_NOTICE = 300;
+
+  /** LINE allows 20 characters in a name and 5,000 members in a chat. */
+  private static final int LONGEST_WORD = 100;
+
+  private static final int MOST_NAMES = 10_000;
 
   private final Map<String, Set<String>> seconds = new HashMap<>();
   private final Map<String, Integer> counts = new HashMap<>();
@@ -36,10 +42,17 @@ final class ComputerNames {
   void learn(String rest) {
     if (!isNotice(rest)) {
       String[] words = rest.split(" ", 3);
+      if (words[0].length() > LONGEST_WORD
+          || (counts.size() >= MOST_NAMES && !counts.containsKey(words[0]))) {
+        return;
+      }
       counts.merge(words[0], 1, Integer::sum);
       Set<String> following = seconds.computeIfAbsent(words[0], word -> new HashSet<>());
       if (following.size() < 2) {
-        following.add(words.length == 3 && !words[2].isBlank() ? words[1] : "");
+        following.add(
+            words.length == 3 && !words[2].isBlank() && words[1].length() <= LONGEST_WORD
+                ? words[1]
+                : "");
       }
     }
   }

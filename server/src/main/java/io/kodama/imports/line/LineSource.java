@@ -6,21 +6,27 @@ import io.kodama.imports.Source;
 import io.kodama.imports.SourceMessage;
 import io.kodama.imports.SourcePerson;
 import io.kodama.imports.SourceRoom;
+import io.kodama.imports.line.Clock.Day;
 import io.kodama.imports.line.Clock.Timed;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,18 +39,24 @@ public final class LineSource implements Source {
   /** In characters; people write 10,000 at most. */
   private static final int LONGEST_LINE = 1 << 20;
 
-  /** How far the end of a text is looked for. */
-  private static final int MOST_LINES = 2_000;
+  /** In characters. LINE allows 20. */
+  private static final int LONGEST_SENDER = 255;
+
+  /** The line after the heading. */
+  private static final Pattern SAVED = Pattern.compile("(保存日時|Saved on)\\s*+[:：]");
 
   private final Path file;
   private final Charset charset;
   private final ZoneId zone;
-  private final Set<String> writers = new LinkedHashSet<>();
-  private final ComputerNames names = new ComputerNames();
+
+  /** The first spelling of each sender, by normal form. */
+  private final Map<String, String> writers = new LinkedHashMap<>();
+
+  private final Style style = new Style();
 
   private @Nullable LocalDate day;
   private LocalTime before = LocalTime.MIN;
-  private boolean isTabbed = true;
+  private boolean isAfterBlank;
   private @Nullable Said said;
 
   private record Said(LocalTime time, String sender, StringBuilder text, long line) {}
@@ -62,7 +74,7 @@ public final class LineSource implements Source {
       if (line.startsWith("[LINE]") || (isAfterDay && Clock.timed(line).isPresent())) {
         return true;
       }
-      isAfterDay = line.isBlank() ? isAfterDay : Clock.day(line).isPresent();
+      isAfterDay |= Clock.day(line).isPresent();
     }
     return false;
   }
@@ -74,62 +86,45 @@ public final class LineSource implements Source {
 
   @Override
   public void read(Sink sink) throws IOException {
-    Heading heading = learn();
+    try (Window lines = open(_ -> {})) {
+      style.learn(lines);
+    }
+    Heading heading = style.heading();
     String name = heading == null ? nameOfFile() : heading.name();
     String room = "line:" + name;
-    try (Window lines = open()) {
+    try (Window lines = open(line -> sink.leftOut(LeftOut.TOO_LONG, "the end of " + place(line)))) {
       for (String line = lines.next(); line != null; line = lines.next()) {
         tell(line, lines, room, sink);
+        isAfterBlank = line.isBlank();
       }
       finish(room, sink);
     }
     sink.room(room(room, name, heading, sink));
   }
 
-  private Window open() throws IOException {
-    return new Window(new Lines(Files.newInputStream(file), charset, LONGEST_LINE));
+  private Window open(LongConsumer tooLong) throws IOException {
+    return new Window(new Lines(Files.newInputStream(file), charset, LONGEST_LINE), tooLong);
+  }
+
+  private String place(long line) {
+    return file.getFileName() + ", line " + line;
   }
 
   private String nameOfFile() {
     return String.valueOf(file.getFileName()).replaceFirst("\\.[A-Za-z]{1,4}$", "");
   }
 
-  /** What the lines have in common: the heading, how they are written, and names. */
-  private @Nullable Heading learn() throws IOException {
-    Heading heading = null;
-    try (Window lines = open()) {
-      boolean isFirst = true;
-      for (String line = lines.next(); line != null; line = lines.next()) {
-        if (heading == null && isFirst) {
-          heading = Heading.of(line).orElse(null);
-        }
-        Optional<Timed> timed = Clock.timed(line);
-        if (timed.isPresent() && isFirst) {
-          isFirst = false;
-          isTabbed = timed.get().isTabbed();
-        }
-        if (isTabbed && !isFirst) {
-          return heading;
-        }
-        timed.ifPresent(record -> names.learn(record.rest()));
-      }
-    }
-    return heading;
-  }
-
   private void tell(String line, Window lines, String room, Sink sink) throws IOException {
-    Optional<LocalDate> next = Clock.day(line);
-    if (next.isPresent() && isDay(next.get(), lines)) {
+    Optional<Day> date = Clock.day(line);
+    if (date.isPresent() && isDateHeading(date.get(), lines)) {
       finish(room, sink);
-      day = next.get();
+      day = style.date(date.get());
       before = LocalTime.MIN;
       return;
     }
-    Optional<Timed> record = record(line);
-    if (day == null || record.isEmpty()) {
-      if (said != null) {
-        said.text().append('\n').append(line);
-      }
+    Optional<Timed> record = style.record(line, before);
+    if (record.isEmpty()) {
+      continueText(line, lines.number(), sink);
       return;
     }
     finish(room, sink);
@@ -137,49 +132,69 @@ public final class LineSource implements Source {
     begin(record.get(), lines, sink);
   }
 
-  /** Whether messages follow; a text can name a day too. */
-  private boolean isDay(LocalDate next, Window lines) throws IOException {
-    if (day != null && next.isBefore(day)) {
+  /** Adds a line to the current message, or reports it if it belongs to none. */
+  private void continueText(String line, long number, Sink sink) {
+    if (said != null && said.text().length() < LONGEST_LINE) {
+      said.text().append('\n').append(line);
+    } else if (!line.isBlank() && !line.startsWith("[LINE]") && !SAVED.matcher(line).lookingAt()) {
+      sink.leftOut(said == null ? LeftOut.BROKEN : LeftOut.TOO_LONG, place(number));
+    }
+  }
+
+  /** Returns whether a date starts a day. A message can have a date on a line of its own too. */
+  private boolean isDateHeading(Day candidate, Window lines) throws IOException {
+    if (day == null) {
+      return true;
+    }
+    // Phones leave a blank line before each heading.
+    boolean fitsStyle = style.looksLikeHeading(candidate) && (isAfterBlank || !style.isTabbed());
+    LocalDate date = style.date(candidate);
+    if (date.isBefore(day) && !(fitsStyle && style.isTabbed())) {
       return false;
     }
     Window.Look look = lines.look();
-    String line = look.next();
-    while (line != null && line.isBlank()) {
-      line = look.next();
+    boolean hasText = false;
+    for (String line = look.next(); line != null; line = look.next()) {
+      Optional<Timed> record = style.record(line, LocalTime.MIN);
+      if (record.isPresent() && hasText) {
+        // Either stray lines under a heading, or a date in the middle of a message.
+        return date.isAfter(day)
+            && (fitsStyle || record.get().time().isBefore(before))
+            && precedesNextDate(date, look);
+      } else if (record.isPresent() || Clock.day(line).isPresent()) {
+        return !hasText;
+      }
+      hasText |= !line.isBlank();
     }
-    return line == null || record(line, LocalTime.MIN).isPresent() || Clock.day(line).isPresent();
+    return !hasText;
   }
 
-  private Optional<Timed> record(String line) {
-    return record(line, before);
-  }
-
-  /** Where blanks are all there is, a time that goes back is somebody's text. */
-  private Optional<Timed> record(String line, LocalTime after) {
-    return Clock.timed(line)
-        .filter(timed -> timed.isTabbed() == isTabbed)
-        .filter(timed -> isTabbed || !timed.time().isBefore(after));
+  private boolean precedesNextDate(LocalDate date, Window.Look look) throws IOException {
+    for (String line = look.next(); line != null; line = look.next()) {
+      Optional<Day> next = Clock.day(line);
+      if (next.isPresent()) {
+        return date.isBefore(style.date(next.get()));
+      }
+    }
+    return true;
   }
 
   private void begin(Timed record, Window lines, Sink sink) throws IOException {
     String rest = record.rest();
-    int end = isTabbed ? rest.indexOf('\t') : nameEnd(rest);
-    if (end <= 0) {
-      sink.leftOut(LeftOut.SYSTEM, "%s, line %d".formatted(file.getFileName(), lines.number()));
+    int end = style.senderLength(rest);
+    long number = lines.number();
+    if (end <= 0 || end > LONGEST_SENDER) {
+      sink.leftOut(end <= 0 ? LeftOut.SYSTEM : LeftOut.BROKEN, place(number));
       return;
     }
     String text = rest.substring(end + 1);
-    long number = lines.number();
+    boolean isQuoted = style.isTabbed() && text.startsWith("\"");
     said =
         new Said(
             record.time(),
             rest.substring(0, end),
-            new StringBuilder(isTabbed && text.startsWith("\"") ? quoted(text, lines) : text),
+            new StringBuilder(isQuoted ? quoted(text, lines) : text),
             number);
-  }
-
-  private int nameEnd(String rest) {
-    return ComputerNames.isNotice(rest) ? -1 : names.length(rest);
   }
 
   /**
@@ -189,7 +204,7 @@ public final class LineSource implements Source {
   private String quoted(String first, Window lines) throws IOException {
     List<String> inner = new ArrayList<>();
     Window.Look look = lines.look();
-    for (String line = look.next(); line != null && inner.size() < MOST_LINES; line = look.next()) {
+    for (String line = look.next(); line != null; line = look.next()) {
       inner.add(line);
       Optional<Timed> record = Clock.timed(line).filter(Timed::isTabbed);
       if (record.isPresent()) {
@@ -197,11 +212,11 @@ public final class LineSource implements Source {
         if (rest.startsWith("\"", rest.indexOf('\t') + 1)) {
           return first;
         }
-      } else if (line.endsWith("\"")) {
+      } else if (line.stripTrailing().endsWith("\"")) {
         for (int i = 0; i < inner.size(); i++) {
           lines.next();
         }
-        String whole = first.substring(1) + "\n" + String.join("\n", inner);
+        String whole = first.substring(1) + "\n" + String.join("\n", inner).stripTrailing();
         String text = whole.substring(0, whole.length() - 1);
         return text.replace("\"\"", "").indexOf('"') < 0 ? text.replace("\"\"", "\"") : text;
       }
@@ -212,19 +227,25 @@ public final class LineSource implements Source {
   private void finish(String room, Sink sink) throws IOException {
     Said done = said;
     said = null;
-    if (done == null || day == null) {
+    if (done == null) {
+      return;
+    }
+    if (day == null) {
+      sink.leftOut(LeftOut.NO_TIME, place(done.line()));
       return;
     }
     String text = NamedPeople.clean(done.text().toString().stripTrailing());
     if (text.isBlank()) {
-      sink.leftOut(LeftOut.EMPTY, "%s, line %d".formatted(file.getFileName(), done.line()));
+      sink.leftOut(LeftOut.EMPTY, place(done.line()));
       return;
     }
-    String sender = NamedPeople.clean(done.sender());
-    writers.add(sender);
+    String written = NamedPeople.clean(done.sender());
+    String normal =
+        Normalizer.normalize(written.replace('\u00A0', ' ').strip(), Normalizer.Form.NFC);
+    String sender = writers.computeIfAbsent(normal, _ -> written);
     sink.person(person(sender));
     long time = day.atTime(done.time()).atZone(zone).toInstant().toEpochMilli();
-    UUID id = UUID.nameUUIDFromBytes((sender + "\n" + text).getBytes(StandardCharsets.UTF_8));
+    UUID id = UUID.nameUUIDFromBytes((written + "\n" + text).getBytes(StandardCharsets.UTF_8));
     sink.message(
         new SourceMessage(
             room,
@@ -250,7 +271,7 @@ public final class LineSource implements Source {
   }
 
   private SourceRoom room(String id, String name, @Nullable Heading heading, Sink sink) {
-    Set<String> members = new LinkedHashSet<>(writers);
+    Set<String> members = new LinkedHashSet<>(writers.values());
     if (heading != null && heading.isOfTwo() && writers.size() < 2) {
       members.add(heading.name());
       sink.person(person(heading.name()));

@@ -5,22 +5,39 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Lines, of which some are looked at before their turn. One thread. */
 final class Window implements AutoCloseable {
 
+  private static final int MAX_LINES_AHEAD = 2_000;
+  private static final int MAX_LENGTH_AHEAD = 1_000_000;
+
   private final Lines lines;
   private final Deque<String> ahead = new ArrayDeque<>();
+  private final LongConsumer tooLong;
   private long number;
 
-  Window(Lines lines) {
+  /**
+   * @param tooLong receives the number of each line whose end was cut off
+   */
+  Window(Lines lines, LongConsumer tooLong) {
     this.lines = lines;
+    this.tooLong = tooLong;
+  }
+
+  private @Nullable String read() throws IOException {
+    String line = lines.next();
+    if (lines.isTooLong()) {
+      tooLong.accept(lines.number());
+    }
+    return line;
   }
 
   @Nullable String next() throws IOException {
     number++;
-    return ahead.isEmpty() ? lines.next() : ahead.remove();
+    return ahead.isEmpty() ? read() : ahead.remove();
   }
 
   /** Of the line that came last, from 1. */
@@ -31,7 +48,7 @@ final class Window implements AutoCloseable {
   /** What comes after, as far as somebody goes on asking. */
   interface Look {
 
-    /** Null at the end. */
+    /** Returns null at the end of the file, or after 2,000 lines or a million characters. */
     @Nullable String next() throws IOException;
   }
 
@@ -39,16 +56,21 @@ final class Window implements AutoCloseable {
     Iterator<String> seen = ahead.iterator();
     return new Look() {
       private boolean isBeyond;
+      private int count;
+      private int length;
 
       @Override
       public @Nullable String next() throws IOException {
-        if (!isBeyond && seen.hasNext()) {
-          return seen.next();
+        if (count++ >= MAX_LINES_AHEAD || length > MAX_LENGTH_AHEAD) {
+          return null;
         }
-        isBeyond = true;
-        String line = lines.next();
+        isBeyond = isBeyond || !seen.hasNext();
+        String line = isBeyond ? read() : seen.next();
         if (line != null) {
-          ahead.add(line);
+          length += line.length();
+          if (isBeyond) {
+            ahead.add(line);
+          }
         }
         return line;
       }
