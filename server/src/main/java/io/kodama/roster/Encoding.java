@@ -1,9 +1,11 @@
 package io.kodama.roster;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -31,55 +33,80 @@ public enum Encoding {
     this.charset = charset;
   }
 
-  /**
-   * The one that a file says, or else the first that fits. Bytes of {@link #CP1252} may fit {@link
-   * #CP932} too: who reads the names sees it.
-   */
+  private interface Bytes {
+    InputStream open() throws IOException;
+  }
+
+  /** What decoding with one encoding gives. */
+  private enum Fit {
+    NONE,
+    /** Every non-ASCII character touches an ASCII letter, as accented letters do. */
+    WITHIN_WORDS,
+    OTHER
+  }
+
+  /** Returns the encoding that a byte order mark states, or else the first that fits. */
   static Optional<Encoding> of(byte[] bytes) {
-    if (startsWith(bytes, 0xFF, 0xFE)) {
-      return Optional.of(UTF_16LE);
+    try {
+      return detect(() -> new ByteArrayInputStream(bytes));
+    } catch (IOException e) {
+      throw new UncheckedIOException("bytes in memory cannot fail to be read", e);
     }
-    if (startsWith(bytes, 0xFE, 0xFF)) {
-      return Optional.of(UTF_16BE);
-    }
-    for (Encoding encoding : new Encoding[] {UTF_8, CP932, CP1252}) {
-      if (encoding.read(bytes).filter(text -> text.indexOf('\0') < 0).isPresent()) {
-        return Optional.of(encoding);
-      }
-    }
-    return Optional.empty();
   }
 
-  /** The same for a file of whatever size. */
+  /** The same for a file of any size. */
   public static Optional<Encoding> of(Path file) throws IOException {
-    try (InputStream bytes = Files.newInputStream(file)) {
-      byte[] first = bytes.readNBytes(2);
-      if (startsWith(first, 0xFF, 0xFE) || startsWith(first, 0xFE, 0xFF)) {
-        return of(first);
-      }
-    }
-    for (Encoding encoding : new Encoding[] {UTF_8, CP932, CP1252}) {
-      if (encoding.fits(file)) {
-        return Optional.of(encoding);
-      }
-    }
-    return Optional.empty();
+    return detect(() -> Files.newInputStream(file));
   }
 
-  private boolean fits(Path file) throws IOException {
-    char[] some = new char[1 << 16];
-    try (Reader text = new InputStreamReader(Files.newInputStream(file), charset.newDecoder())) {
+  private static Optional<Encoding> detect(Bytes source) throws IOException {
+    byte[] first;
+    try (InputStream bytes = source.open()) {
+      first = bytes.readNBytes(2);
+    }
+    if (startsWith(first, 0xFF, 0xFE)) {
+      return Optional.of(UTF_16LE);
+    } else if (startsWith(first, 0xFE, 0xFF)) {
+      return Optional.of(UTF_16BE);
+    } else if (UTF_8.fit(source) != Fit.NONE) {
+      return Optional.of(UTF_8);
+    } else if (startsWith(first, 0xEF, 0xBB)) {
+      return Optional.empty(); // damaged UTF-8
+    }
+    // "Müller" in CP1252 is valid CP932 too, with a rare kanji in the middle of the word.
+    Fit japanese = CP932.fit(source);
+    if (japanese != Fit.OTHER && CP1252.fit(source) != Fit.NONE) {
+      return Optional.of(CP1252);
+    }
+    return japanese == Fit.NONE ? Optional.empty() : Optional.of(CP932);
+  }
+
+  private Fit fit(Bytes source) throws IOException {
+    char[] some = new char[1 << 13];
+    char beforeLast = ' ';
+    char last = ' ';
+    boolean standsApart = false;
+    try (Reader text = new InputStreamReader(source.open(), charset.newDecoder())) {
       for (int count = text.read(some); count >= 0; count = text.read(some)) {
         for (int i = 0; i < count; i++) {
           if (some[i] == 0) {
-            return false;
+            return Fit.NONE;
           }
+          standsApart |= last > 0x7F && !isAsciiLetter(beforeLast) && !isAsciiLetter(some[i]);
+          beforeLast = last;
+          last = some[i];
         }
       }
-      return true;
     } catch (CharacterCodingException e) {
-      return false;
+      return Fit.NONE;
     }
+    return standsApart || (last > 0x7F && !isAsciiLetter(beforeLast))
+        ? Fit.OTHER
+        : Fit.WITHIN_WORDS;
+  }
+
+  private static boolean isAsciiLetter(char c) {
+    return c <= 0x7F && Character.isLetter(c);
   }
 
   public Charset charset() {
