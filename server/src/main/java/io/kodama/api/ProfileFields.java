@@ -1,5 +1,6 @@
 package io.kodama.api;
 
+import io.kodama.message.Normalization;
 import io.kodama.message.ReactionText;
 import io.kodama.message.VisibleText;
 import io.kodama.store.Profile.Status;
@@ -47,7 +48,7 @@ final class ProfileFields {
 
   /** How a name is said; an empty text for none. */
   static String reading(String text) {
-    String reading = VisibleText.name(Normalizer.normalize(text, Normalizer.Form.NFKC));
+    String reading = VisibleText.name(Normalization.of(text, Normalizer.Form.NFKC));
     boolean wellFormed =
         reading.isEmpty() || (isLine(reading, MAX_READING) && !VisibleText.isBlank(reading));
     if (!wellFormed || reading.codePoints().anyMatch(Character::isIdeographic)) {

@@ -1,5 +1,6 @@
 package io.kodama.auth;
 
+import io.kodama.message.Normalization;
 import java.text.Normalizer;
 
 /**
@@ -18,6 +19,6 @@ final class OpaqueString {
         .codePoints()
         .map(c -> Character.getType(c) == Character.SPACE_SEPARATOR ? ' ' : c)
         .forEach(text::appendCodePoint);
-    return Normalizer.normalize(text, Normalizer.Form.NFC);
+    return Normalization.of(text.toString(), Normalizer.Form.NFC);
   }
 }

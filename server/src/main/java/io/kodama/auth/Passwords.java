@@ -1,6 +1,7 @@
 package io.kodama.auth;
 
 import io.kodama.auth.PasswordHasher.Verdict;
+import io.kodama.message.Normalization;
 import io.kodama.store.UserStore;
 import io.kodama.store.UserStore.Credentials;
 import java.text.Normalizer;
@@ -70,7 +71,7 @@ final class Passwords {
    * wrong one costs no second hash.
    */
   private static List<String> earlierForms(String password, String normal) {
-    return Stream.of(password, Normalizer.normalize(normal, Normalizer.Form.NFD))
+    return Stream.of(password, Normalization.of(normal, Normalizer.Form.NFD))
         .filter(form -> !form.equals(normal))
         .distinct()
         .toList();

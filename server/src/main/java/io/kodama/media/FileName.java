@@ -1,5 +1,6 @@
 package io.kodama.media;
 
+import io.kodama.message.Normalization;
 import io.kodama.message.VisibleText;
 import java.text.Normalizer;
 
@@ -17,7 +18,7 @@ public final class FileName {
 
   /** The name that a file gets; composed, since a Mac sends が as two characters. */
   public static String of(String sent) {
-    String composed = Normalizer.normalize(sent, Normalizer.Form.NFC);
+    String composed = Normalization.of(sent, Normalizer.Form.NFC);
     String last =
         composed.substring(1 + Math.max(composed.lastIndexOf('/'), composed.lastIndexOf('\\')));
     StringBuilder kept = new StringBuilder(last.length());
@@ -26,9 +27,11 @@ public final class FileName {
         .filter(c -> !Character.isISOControl(c) && Character.getType(c) != Character.SURROGATE)
         .forEach(kept::appendCodePoint);
     String name = VisibleText.name(kept.toString());
-    while (name.startsWith(".")) {
-      name = name.substring(1);
+    int dots = 0;
+    while (name.startsWith(".", dots)) {
+      dots++;
     }
+    name = name.substring(dots);
     return VisibleText.isBlank(name) ? NONE : shortened(name);
   }
 

@@ -42,7 +42,7 @@ public final class FoldedText {
   }
 
   private static String literal(String letter) {
-    return Normalizer.normalize(letter, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT).strip();
+    return Normalization.of(letter, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT).strip();
   }
 
   /** What becomes of a character that stands alone; 0 when that takes a closer look. */

@@ -35,9 +35,9 @@ public final class Folding {
   public static String of(String text) {
     // Sound marks that stand alone would become a blank and a mark.
     String joined = text.replace('\u309B', (char) VOICED).replace('\u309C', (char) SEMI_VOICED);
-    String apart = Normalizer.normalize(joined, Normalizer.Form.NFKD).toUpperCase(Locale.ROOT);
+    String apart = Normalization.of(joined, Normalizer.Form.NFKD).toUpperCase(Locale.ROOT);
     StringBuilder folded = new StringBuilder(apart.length());
-    Normalizer.normalize(apart, Normalizer.Form.NFKD)
+    Normalization.of(apart, Normalizer.Form.NFKD)
         .codePoints()
         .filter(c -> !isAccent(c) && !VisibleText.isIgnorable(c))
         .forEach(c -> append(folded, Character.toLowerCase(c)));
@@ -45,7 +45,7 @@ public final class Folding {
     while (end > 0 && folded.charAt(end - 1) == ' ') {
       end--;
     }
-    return Normalizer.normalize(folded.substring(0, end), Normalizer.Form.NFC);
+    return Normalization.of(folded.substring(0, end), Normalizer.Form.NFC);
   }
 
   private static void append(StringBuilder folded, int c) {

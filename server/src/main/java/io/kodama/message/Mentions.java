@@ -112,7 +112,7 @@ public final class Mentions {
       to++;
       if (mayEndAt(text, end)) {
         String name =
-            Normalizer.normalize(text.substring(start, end), Normalizer.Form.NFKC)
+            Normalization.of(text.substring(start, end), Normalizer.Form.NFKC)
                 .toLowerCase(Locale.ROOT);
         if (name.codePointCount(0, name.length()) > MAX_NAME) {
           break;

@@ -65,8 +65,7 @@ public final class MessageText {
   public static List<String> parts(String text) {
     List<String> parts = new ArrayList<>();
     int from = 0;
-    while (from < text.length()) {
-      int left = text.codePointCount(from, text.length());
+    for (int left = text.codePointCount(0, text.length()); left > 0; left -= MAX_CODE_POINTS) {
       int to =
           left <= MAX_CODE_POINTS ? text.length() : text.offsetByCodePoints(from, MAX_CODE_POINTS);
       String part = text.substring(from, to);

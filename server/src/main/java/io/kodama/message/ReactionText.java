@@ -31,7 +31,7 @@ public final class ReactionText {
     if (MessageText.check(null, text) != MessageText.Check.OK) {
       return Optional.empty();
     }
-    String normal = Normalizer.normalize(text, Normalizer.Form.NFC);
+    String normal = Normalization.of(text, Normalizer.Form.NFC);
     String reaction = isEmoji(normal) ? qualified(normal) : normal;
     boolean wellFormed =
         reaction.codePointCount(0, reaction.length()) <= MAX_CODE_POINTS
