@@ -1,8 +1,10 @@
 package io.kodama.media;
 
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Path;
 
 /**
@@ -14,10 +16,17 @@ public record Film(int width, int height, long durationMs) {
 
   private static final int MAX_SIDE = 100_000;
 
-  /** Reads an MP4 or QuickTime file; of others nothing is known. */
+  /**
+   * Reads the dimensions of an MP4 or QuickTime file, and the duration of these and of WebM,
+   * Matroska, Ogg, MP3, AAC, FLAC, WAV, AIFF, AU, CAF, AMR, ASF and AVI files. Never throws because
+   * of the content.
+   */
   public static Film of(Path file) throws IOException {
-    try (FileChannel channel = FileChannel.open(file)) {
-      return FilmAtoms.film(channel);
+    try (Arena arena = Arena.ofConfined();
+        FileChannel channel = FileChannel.open(file)) {
+      MediaBytes bytes = new MediaBytes(channel.map(MapMode.READ_ONLY, 0, channel.size(), arena));
+      long durationMs = Durations.millis(bytes);
+      return durationMs > 0 ? new Film(0, 0, durationMs) : FilmAtoms.film(bytes);
     }
   }
 
@@ -36,7 +45,8 @@ public record Film(int width, int height, long durationMs) {
       }
       long scale = atom.getInt(wide ? 28 : 20) & 0xFFFFFFFFL;
       long duration = wide ? atom.getLong(32) : atom.getInt(24) & 0xFFFFFFFFL;
-      if (scale > 0 && duration > 0 && duration < Long.MAX_VALUE / 1000) {
+      boolean isUnknown = !wide && duration == 0xFFFFFFFFL;
+      if (!isUnknown && scale > 0 && duration > 0 && duration < Long.MAX_VALUE / 1000) {
         durationMs = duration * 1000 / scale;
       }
     }

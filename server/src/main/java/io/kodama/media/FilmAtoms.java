@@ -1,91 +1,108 @@
 package io.kodama.media;
 
-import java.io.IOException;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * The parts of an MP4 or QuickTime file (ISO 14496-12): each has its length, a name of four
- * letters, and bytes or further parts. Only what describes the film is read, which is little beside
- * it.
+ * The boxes (atoms) of an MP4 or QuickTime file (ISO 14496-12). Each has a length, a four-letter
+ * name, and bytes or further boxes. Only the metadata boxes are read.
  */
 final class FilmAtoms {
 
-  private static final Set<String> WITH_PARTS = Set.of("moov", "trak", "mdia", "udta");
+  private static final Set<String> METADATA = Set.of("moov", "moof", "uuid", "meta");
+  private static final Set<String> CONTAINERS =
+      Set.of("moov", "trak", "mdia", "udta", "mvex", "moof", "traf");
 
-  /** Where a film was taken: as cameras, as phones and as the standard's makers write it. */
+  /** The location boxes of QuickTime and 3GPP. */
   private static final Set<String> PLACES = Set.of("\u00a9xyz", "loci");
 
-  private static final byte[] PLACE_KEY = "location.".getBytes(StandardCharsets.ISO_8859_1);
+  /** The keys of a location in a {@code meta} box. */
+  private static final List<byte[]> PLACE_KEYS =
+      Stream.of("location.", "mdtalocation", "\u00a9xyz").map(k -> k.getBytes(ISO_8859_1)).toList();
+
   private static final int HEADER = 8;
-  private static final int MAX_DESCRIPTION = 64 * 1024 * 1024;
+
+  /** Real files nest these containers three deep. */
+  private static final int MAX_DEPTH = 8;
 
   private FilmAtoms() {}
 
-  /** The description, in memory; null when the file has none that is whole. */
-  private static @Nullable ByteBuffer description(FileChannel channel, long[] place)
-      throws IOException {
-    ByteBuffer header = ByteBuffer.allocate(2 * HEADER);
-    long at = 0;
-    while (at + HEADER <= channel.size()) {
-      header.clear();
-      while (header.hasRemaining() && channel.read(header, at + header.position()) > 0) {
-        // Until it is full or the file ends.
-      }
-      long length = header.getInt(0) & 0xFFFFFFFFL;
-      if (length == 1) {
-        length = header.getLong(HEADER);
+  /** Turns location boxes into free space and removes GPS from embedded Exif and XMP. */
+  static boolean removePlaces(MediaBytes file, ScrubBudget budget) {
+    return eachMetadata(
+        file,
+        box -> {
+          boolean found = removePlaceBoxes(box);
+          found |= Places.removeMarked(box, budget);
+          return found;
+        });
+  }
+
+  /** Turns the location boxes in a sequence of boxes into free space. */
+  static boolean removePlaceBoxes(ByteBuffer boxes) {
+    return each(boxes, 0, boxes.limit(), 0, FilmAtoms::clearPlace);
+  }
+
+  /** Returns the dimensions and duration, with 0 for what the file does not state. */
+  static Film film(MediaBytes file) {
+    Film.Builder found = new Film.Builder();
+    FragmentedDuration fragments = new FragmentedDuration();
+    BiPredicate<ByteBuffer, String> reader =
+        (atom, name) -> {
+          if (name.equals("mvhd")) {
+            found.length(atom);
+          } else if (name.equals("tkhd")) {
+            found.track(atom);
+          }
+          fragments.accept(atom, name);
+          return false;
+        };
+    eachMetadata(file, box -> each(box, 0, box.limit(), 0, reader));
+    Film film = found.film();
+    return film.durationMs() > 0
+        ? film
+        : new Film(film.width(), film.height(), Durations.millis(fragments.seconds()));
+  }
+
+  /** Visits the top-level metadata boxes. Returns whether the visitor changed one. */
+  private static boolean eachMetadata(MediaBytes file, Predicate<ByteBuffer> visitor) {
+    boolean done = false;
+    for (long at = 0; at + HEADER <= file.size(); ) {
+      long length = file.bigEndian(at, 4);
+      if (length == 1 && at + 2 * HEADER <= file.size()) {
+        length = file.bigEndian(at + HEADER, 8);
       } else if (length == 0) {
-        length = channel.size() - at;
+        length = file.size() - at;
       }
-      if (length < HEADER || at + length > channel.size()) {
-        return null;
+      if (length < HEADER || length > file.size() - at) {
+        break;
       }
-      if (name(header, 0).equals("moov")) {
-        if (length > MAX_DESCRIPTION) {
-          return null;
-        }
-        ByteBuffer whole = ByteBuffer.allocate((int) length);
-        while (whole.hasRemaining() && channel.read(whole, at + whole.position()) > 0) {
-          // Until it is full.
-        }
-        place[0] = at;
-        return whole.hasRemaining() ? null : whole.flip();
+      String name = name(file.slice(at, HEADER), 0);
+      if (METADATA.contains(name) && length < Integer.MAX_VALUE - HEADER) {
+        done |= visitor.test(file.slice(at, (int) length));
       }
       at += length;
     }
-    return null;
-  }
-
-  /** Whether there was a place, which is now free space. */
-  static boolean removePlaces(FileChannel channel) throws IOException {
-    long[] place = new long[1];
-    ByteBuffer film = description(channel, place);
-    if (film == null || !each(film, 0, film.limit(), FilmAtoms::clearPlace)) {
-      return false;
-    }
-    ByteBuffer changed = film.duplicate().clear();
-    while (changed.hasRemaining()) {
-      channel.write(changed, place[0] + changed.position());
-    }
-    return true;
+    return done;
   }
 
   private static boolean clearPlace(ByteBuffer atom, String name) {
-    boolean isPlace = PLACES.contains(name) || (name.equals("meta") && holds(atom, PLACE_KEY));
+    boolean isPlace =
+        PLACES.contains(name)
+            || (name.equals("meta") && PLACE_KEYS.stream().anyMatch(key -> holds(atom, key)));
     if (!isPlace) {
       return false;
     }
     for (int i = HEADER; i < atom.limit(); i++) {
       atom.put(i, (byte) 0);
     }
-    for (int i = 0; i < 4; i++) {
-      atom.put(4 + i, (byte) "free".charAt(i));
-    }
+    atom.put(4, "free".getBytes(ISO_8859_1));
     return true;
   }
 
@@ -98,20 +115,20 @@ final class FilmAtoms {
     return false;
   }
 
-  /** Shows every part to a visitor, outer ones first; true when one of them did something. */
+  /** Visits every box, outer ones first. Returns whether the visitor changed one. */
   private static boolean each(
-      ByteBuffer film, int from, int to, BiPredicate<ByteBuffer, String> visitor) {
+      ByteBuffer film, int from, int to, int depth, BiPredicate<ByteBuffer, String> visitor) {
     boolean done = false;
     int at = from;
-    while (at + HEADER <= to) {
+    while (at <= to - HEADER) {
       long length = film.getInt(at) & 0xFFFFFFFFL;
       if (length < HEADER || at + length > to) {
         break;
       }
       String name = name(film, at);
       done |= visitor.test(film.slice(at, (int) length), name);
-      if (WITH_PARTS.contains(name)) {
-        done |= each(film, at + HEADER, at + (int) length, visitor);
+      if (CONTAINERS.contains(name) && depth < MAX_DEPTH) {
+        done |= each(film, at + HEADER, at + (int) length, depth + 1, visitor);
       }
       at += (int) length;
     }
@@ -121,27 +138,6 @@ final class FilmAtoms {
   private static String name(ByteBuffer atoms, int at) {
     byte[] name = new byte[4];
     atoms.get(at + 4, name);
-    return new String(name, StandardCharsets.ISO_8859_1);
-  }
-
-  /** How a film is shown, and how long; of what cannot be read, nothing. */
-  static Film film(FileChannel channel) throws IOException {
-    ByteBuffer film = description(channel, new long[1]);
-    Film.Builder found = new Film.Builder();
-    if (film != null) {
-      each(
-          film,
-          0,
-          film.limit(),
-          (atom, name) -> {
-            if (name.equals("mvhd")) {
-              found.length(atom);
-            } else if (name.equals("tkhd")) {
-              found.track(atom);
-            }
-            return false;
-          });
-    }
-    return found.film();
+    return new String(name, ISO_8859_1);
   }
 }

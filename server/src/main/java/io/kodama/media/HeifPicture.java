@@ -43,7 +43,6 @@ public final class HeifPicture {
   private static final int MAX_BOXES = 10_000;
 
   private static final int MAX_META_BYTES = 1 << 20;
-  private static final int MAX_EXIF_BYTES = 16 << 20;
 
   private final ByteBuffer file;
   private final ByteBuffer meta;
@@ -64,7 +63,7 @@ public final class HeifPicture {
   public static Optional<Size> size(Path path) throws IOException {
     try (Arena arena = Arena.ofConfined();
         FileChannel channel = FileChannel.open(path)) {
-      if (channel.size() > Integer.MAX_VALUE) {
+      if (channel.size() > Integer.MAX_VALUE - 8) {
         return Optional.empty();
       }
       ByteBuffer file =
@@ -82,12 +81,12 @@ public final class HeifPicture {
   /**
    * @return whether there was a place in what the camera noted; false too for other files
    */
-  static boolean removePlaces(ByteBuffer file) {
+  static boolean removePlaces(ByteBuffer file, ScrubBudget budget) {
     try {
       Optional<HeifPicture> picture = of(file);
       boolean found = false;
       for (List<ByteBuffer> exif : picture.map(HeifPicture::exif).orElse(List.of())) {
-        found |= removePlace(exif);
+        found |= Fragments.edit(exif, budget, whole -> removePlace(whole, budget));
       }
       return found;
     } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
@@ -267,22 +266,8 @@ public final class HeifPicture {
   }
 
   /** Exif is a TIFF, which begins so many bytes after a number of four bytes. */
-  private static boolean removePlace(List<ByteBuffer> pieces) {
-    long size = pieces.stream().mapToLong(ByteBuffer::limit).sum();
-    if (size < 8 || size > MAX_EXIF_BYTES) {
-      return false;
-    }
-    ByteBuffer whole = ByteBuffer.allocate((int) size);
-    pieces.forEach(piece -> whole.put(piece.duplicate()));
-    long start = 4 + (whole.getInt(0) & 0xFFFFFFFFL);
-    if (start > size || !TiffPlaces.remove(whole, (int) start)) {
-      return false;
-    }
-    int at = 0;
-    for (ByteBuffer piece : pieces) {
-      piece.put(0, whole, at, piece.limit());
-      at += piece.limit();
-    }
-    return true;
+  private static boolean removePlace(ByteBuffer exif, ScrubBudget budget) {
+    long start = exif.limit() < 8 ? Long.MAX_VALUE : 4 + (exif.getInt(0) & 0xFFFFFFFFL);
+    return start <= exif.limit() && TiffPlaces.remove(exif, (int) start, budget);
   }
 }

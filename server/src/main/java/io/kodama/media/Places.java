@@ -1,9 +1,10 @@
 package io.kodama.media;
 
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileChannel.MapMode;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,8 @@ import java.util.zip.CRC32;
 public final class Places {
 
   private static final byte[] EXIF = "Exif\0\0".getBytes(StandardCharsets.ISO_8859_1);
-  private static final byte[] XMP_GPS = "exif:GPS".getBytes(StandardCharsets.ISO_8859_1);
+  private static final byte[] MOVIE = "moov".getBytes(StandardCharsets.ISO_8859_1);
+  private static final byte[] MOVIE_HEADER = "mvhd".getBytes(StandardCharsets.ISO_8859_1);
   private static final byte[] PNG = "\u0089PNG\r\n\u001a\n".getBytes(StandardCharsets.ISO_8859_1);
   private static final byte[] RIFF = "RIFF".getBytes(StandardCharsets.ISO_8859_1);
 
@@ -31,6 +33,9 @@ public final class Places {
   private static final int TEXT = 0x74455874;
   private static final int PACKED_TEXT = 0x7A545874;
   private static final int WORLD_TEXT = 0x69545874;
+
+  /** Leaves room to add an offset to any position. */
+  private static final int MAX_PICTURE_BYTES = Integer.MAX_VALUE - 1024;
 
   private Places() {}
 
@@ -43,48 +48,68 @@ public final class Places {
     if (!isPicture && !ContentType.isFilm(type) && !type.equals("audio/mp4")) {
       return false;
     }
-    try (FileChannel channel =
-        FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-      if (!isPicture) {
-        return FilmAtoms.removePlaces(channel);
+    try (Arena arena = Arena.ofConfined();
+        FileChannel channel =
+            FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      long size = channel.size();
+      if (size == 0 || (isPicture && size > MAX_PICTURE_BYTES)) {
+        return false;
       }
-      return channel.size() > 0 && channel.size() <= Integer.MAX_VALUE && ofPicture(channel);
+      MemorySegment bytes = channel.map(MapMode.READ_WRITE, 0, size, arena);
+      ScrubBudget budget = new ScrubBudget(size);
+      boolean found =
+          isPicture
+              ? ofPicture(bytes.asByteBuffer(), budget)
+              : FilmAtoms.removePlaces(new MediaBytes(bytes), budget);
+      if (found) {
+        bytes.force();
+      }
+      return found;
     }
   }
 
-  private static boolean ofPicture(FileChannel channel) throws IOException {
-    MappedByteBuffer bytes = channel.map(MapMode.READ_WRITE, 0, channel.size());
-    boolean found = startsWith(bytes, 0, PNG) ? ofPng(bytes) : ofOthers(bytes);
-    if (found) {
-      bytes.force();
+  private static boolean ofPicture(ByteBuffer bytes, ScrubBudget budget) {
+    if (startsWith(bytes, 0, PNG)) {
+      return ofPng(bytes, budget);
     }
+    boolean found = TiffPlaces.remove(bytes, 0, budget);
+    found |= inChunks(bytes, budget);
+    found |= HeifPicture.removePlaces(bytes, budget);
+    found |= removeMarked(bytes, budget);
+    found |= inMotionPhoto(bytes, budget);
     return found;
   }
 
-  private static boolean ofOthers(ByteBuffer bytes) {
-    boolean found = TiffPlaces.remove(bytes, 0);
-    found |= inChunks(bytes);
-    found |= HeifPicture.removePlaces(bytes);
-    found |= byMarks(bytes);
-    return found;
-  }
-
-  /** Exif and XMP in JPEG and what else marks them. */
-  private static boolean byMarks(ByteBuffer bytes) {
+  /** Removes GPS from Exif and XMP wherever their signatures are, as in a JPEG. */
+  static boolean removeMarked(ByteBuffer bytes, ScrubBudget budget) {
     boolean found = false;
     for (int i = 0; i < bytes.limit() - EXIF.length; i++) {
-      byte first = bytes.get(i);
-      if (first == 'E' && startsWith(bytes, i, EXIF)) {
-        found |= TiffPlaces.remove(bytes, i + EXIF.length);
-      } else if (first == 'e' && startsWith(bytes, i, XMP_GPS)) {
-        found |= blankValue(bytes, i + XMP_GPS.length);
+      if (bytes.get(i) == 'E' && startsWith(bytes, i, EXIF)) {
+        found |= TiffPlaces.remove(bytes, i + EXIF.length, budget);
+      }
+    }
+    found |= XmpPlaces.remove(bytes, budget);
+    return found;
+  }
+
+  /** A motion photo has an MP4 file after the image. */
+  private static boolean inMotionPhoto(ByteBuffer bytes, ScrubBudget budget) {
+    boolean found = false;
+    for (int i = 4; i < bytes.limit(); i++) {
+      if (bytes.get(i) == 'm'
+          && startsWith(bytes, i, MOVIE)
+          && startsWith(bytes, i + 8, MOVIE_HEADER)) {
+        int length = bytes.getInt(i - 4);
+        if (length > 0 && length <= bytes.limit() - (i - 4) && budget.spend(length)) {
+          found |= FilmAtoms.removePlaceBoxes(bytes.slice(i - 4, length));
+        }
       }
     }
     return found;
   }
 
   /** WebP has a chunk for Exif, mostly without its mark. */
-  private static boolean inChunks(ByteBuffer bytes) {
+  private static boolean inChunks(ByteBuffer bytes, ScrubBudget budget) {
     if (!startsWith(bytes, 0, RIFF)) {
       return false;
     }
@@ -93,7 +118,7 @@ public final class Places {
     for (long at = 12; at + 8 <= bytes.limit(); ) {
       long length = little.getInt((int) at + 4) & 0xFFFFFFFFL;
       if (startsWith(bytes, (int) at, "EXIF".getBytes(StandardCharsets.ISO_8859_1))) {
-        found |= TiffPlaces.remove(bytes, (int) at + 8);
+        found |= TiffPlaces.remove(bytes, (int) at + 8, budget);
       }
       at += 8 + length + (length & 1);
     }
@@ -103,7 +128,7 @@ public final class Places {
   /**
    * Each chunk of a PNG has a sum over its bytes; one that can hide a place in a text is emptied.
    */
-  private static boolean ofPng(ByteBuffer bytes) {
+  private static boolean ofPng(ByteBuffer bytes, ScrubBudget budget) {
     boolean found = false;
     for (long at = PNG.length; at + 12 <= bytes.limit(); ) {
       int from = (int) at;
@@ -114,7 +139,7 @@ public final class Places {
       int size = (int) length;
       boolean changed =
           switch (bytes.getInt(from + 4)) {
-            case EXIF_CHUNK -> TiffPlaces.remove(bytes, from + 8);
+            case EXIF_CHUNK -> TiffPlaces.remove(bytes, from + 8, budget);
             case TEXT, PACKED_TEXT, WORLD_TEXT ->
                 holdsPlaces(bytes, from + 8, size) && empty(bytes, from + 8, size);
             default -> false;
@@ -144,37 +169,6 @@ public final class Places {
       bytes.put(from + i, (byte) (i == 0 ? 'x' : i == 1 ? 0 : ' '));
     }
     return true;
-  }
-
-  /** The value of an attribute or element whose name goes on here becomes blank. */
-  private static boolean blankValue(ByteBuffer bytes, int from) {
-    int at = from;
-    while (at < bytes.limit() && isLetter(bytes.get(at))) {
-      at++;
-    }
-    if (at + 1 >= bytes.limit()) {
-      return false;
-    }
-    byte end;
-    if (bytes.get(at) == '=' && (bytes.get(at + 1) == '"' || bytes.get(at + 1) == '\'')) {
-      end = bytes.get(at + 1);
-      at += 2;
-    } else if (bytes.get(at) == '>') {
-      end = '<';
-      at++;
-    } else {
-      return false;
-    }
-    boolean found = false;
-    for (; at < bytes.limit() && bytes.get(at) != end; at++) {
-      found = true;
-      bytes.put(at, (byte) ' ');
-    }
-    return found;
-  }
-
-  private static boolean isLetter(byte b) {
-    return (b >= 'A' && b <= 'Z') || (b >= 'a' && b <= 'z');
   }
 
   static boolean startsWith(ByteBuffer bytes, int from, byte[] mark) {

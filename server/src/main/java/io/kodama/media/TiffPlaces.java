@@ -19,16 +19,18 @@ final class TiffPlaces {
   private static final int[] VALUE_BYTES = {1, 1, 2, 4, 8, 1, 1, 2, 4, 8, 4, 8};
 
   private final ByteBuffer tiff;
+  private final ScrubBudget budget;
 
-  private TiffPlaces(ByteBuffer tiff) {
+  private TiffPlaces(ByteBuffer tiff, ScrubBudget budget) {
     this.tiff = tiff;
+    this.budget = budget;
   }
 
   /**
    * @param from where the TIFF begins, if there is one
    * @return whether there was a place
    */
-  static boolean remove(ByteBuffer bytes, int from) {
+  static boolean remove(ByteBuffer bytes, int from, ScrubBudget budget) {
     if (from + 8 > bytes.limit()) {
       return false;
     }
@@ -39,7 +41,7 @@ final class TiffPlaces {
     } else if (order != 0x4D4D) {
       return false;
     }
-    return tiff.getShort(2) == 42 && new TiffPlaces(tiff).removeAll();
+    return tiff.getShort(2) == 42 && new TiffPlaces(tiff, budget).removeAll();
   }
 
   private boolean removeAll() {
@@ -48,12 +50,15 @@ final class TiffPlaces {
     for (int i = 0; i < MAX_DIRECTORIES && isWithin(directory, 2) && directory > 0; i++) {
       int at = (int) directory;
       int entries = tiff.getShort(at) & 0xFFFF;
-      if (entries > MAX_ENTRIES || !isWithin(directory, 2 + entries * ENTRY_BYTES + 4L)) {
+      if (entries > MAX_ENTRIES
+          || !isWithin(directory, 2 + entries * ENTRY_BYTES + 4L)
+          || !budget.spend(entries)) {
         return found;
       }
       for (int entry = entries - 1; entry >= 0; entry--) {
         int place = at + 2 + entry * ENTRY_BYTES;
-        if ((tiff.getShort(place) & 0xFFFF) == GPS_TAG) {
+        if ((tiff.getShort(place) & 0xFFFF) == GPS_TAG
+            && budget.spend((long) entries * ENTRY_BYTES)) {
           clear(unsigned(place + 8));
           takeOut(at, entry, entries--);
           found = true;
@@ -80,14 +85,16 @@ final class TiffPlaces {
     }
     int at = (int) directory;
     int entries = tiff.getShort(at) & 0xFFFF;
-    if (entries > MAX_ENTRIES || !isWithin(directory, 2 + entries * (long) ENTRY_BYTES)) {
+    if (entries > MAX_ENTRIES
+        || !isWithin(directory, 2 + entries * (long) ENTRY_BYTES)
+        || !budget.spend((long) entries * ENTRY_BYTES)) {
       return;
     }
     for (int entry = 0; entry < entries; entry++) {
       int place = at + 2 + entry * ENTRY_BYTES;
       int type = tiff.getShort(place + 2) & 0xFFFF;
       long size = unsigned(place + 4) * (type < 1 || type > 12 ? 1 : VALUE_BYTES[type - 1]);
-      if (size > 4 && isWithin(unsigned(place + 8), size)) {
+      if (size > 4 && isWithin(unsigned(place + 8), size) && budget.spend(size)) {
         zero((int) unsigned(place + 8), (int) size);
       }
     }

@@ -1,5 +1,9 @@
 package io.kodama.media;
 
+import static io.kodama.media.Bytes.atom;
+import static io.kodama.media.Bytes.join;
+import static io.kodama.media.Bytes.number;
+import static io.kodama.media.Bytes.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.awt.image.BufferedImage;
@@ -52,25 +56,10 @@ class PlacesTest {
     return tiff.array();
   }
 
-  private static byte[] join(Object... parts) {
-    ByteArrayOutputStream all = new ByteArrayOutputStream();
-    for (Object part : parts) {
-      all.writeBytes(
-          part instanceof byte[] bytes
-              ? bytes
-              : part.toString().getBytes(StandardCharsets.ISO_8859_1));
-    }
-    return all.toByteArray();
-  }
-
   private static byte[] picture(String format) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     ImageIO.write(new BufferedImage(8, 6, BufferedImage.TYPE_INT_RGB), format, bytes);
     return bytes.toByteArray();
-  }
-
-  private static byte[] number(int bytes, long value) {
-    return Arrays.copyOfRange(ByteBuffer.allocate(8).putLong(value).array(), 8 - bytes, 8);
   }
 
   private static byte[] jpeg(ByteOrder order) throws IOException {
@@ -108,11 +97,6 @@ class PlacesTest {
         Arrays.copyOfRange(plain, afterHeader, plain.length));
   }
 
-  private static byte[] atom(String name, Object... parts) {
-    byte[] content = join(parts);
-    return join(number(4, content.length + 8L), name, content);
-  }
-
   private static byte[] film() {
     return join(
         atom("ftyp", "isom\0\0\0\0isom"),
@@ -128,10 +112,6 @@ class PlacesTest {
     Path path = Files.write(folder.resolve("file"), file);
     Places.remove(path, type);
     return Files.readAllBytes(path);
-  }
-
-  private static String text(byte[] bytes) {
-    return new String(bytes, StandardCharsets.ISO_8859_1);
   }
 
   @ParameterizedTest
