@@ -69,10 +69,13 @@ public final class EmojiNames {
   /** Tones count from 0. The second one is that of the second person, if the emoji has two. */
   private static Optional<String> toned(String base, int first, int second) {
     Optional<String> plain = lookUp(base);
-    Optional<String> single = plain.flatMap(emoji -> withTone(emoji, first));
+    if (plain.isEmpty() || !Character.isEmojiModifierBase(plain.get().codePointAt(0))) {
+      return plain;
+    }
+    Optional<String> single = withTone(plain.get(), first);
     return first == second && single.isPresent()
         ? single
-        : plain.map(emoji -> ofTwo(base, first, second).or(() -> single).orElse(emoji));
+        : ofTwo(base, first, second).or(() -> single).or(() -> plain);
   }
 
   /** The modifier follows the first code point, before a gender or a profession. */
