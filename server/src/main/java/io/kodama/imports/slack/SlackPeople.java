@@ -75,16 +75,17 @@ final class SlackPeople {
             || id.equals(SLACKBOT);
     sink.person(
         new SourcePerson(
-            id(id),
-            username,
-            name.isEmpty() ? username : name,
-            email.isEmpty() ? null : email,
-            !user.path("deleted").asBoolean(),
-            isBot
-                ? SourcePerson.Type.BOT
-                : isGuest(user) || guests.contains(id)
-                    ? SourcePerson.Type.GUEST
-                    : SourcePerson.Type.MEMBER));
+                id(id),
+                username,
+                name.isEmpty() ? username : name,
+                email.isEmpty() ? null : email,
+                !user.path("deleted").asBoolean())
+            .as(
+                isBot
+                    ? SourcePerson.Type.BOT
+                    : isGuest(user) || guests.contains(id)
+                        ? SourcePerson.Type.GUEST
+                        : SourcePerson.Type.MEMBER));
     String bot = name(profile.path("bot_id"));
     if (usernames.putIfAbsent(id, username) == null && !bot.isEmpty()) {
       usersByBot.put(bot, id);
