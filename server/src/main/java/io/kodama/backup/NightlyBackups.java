@@ -115,9 +115,10 @@ public final class NightlyBackups implements AutoCloseable {
         make();
         removeOld();
       }
-    } catch (StartFailure | IOException | RuntimeException e) {
+    } catch (StartFailure | IOException | RuntimeException | Error e) {
       if (!isClosed) {
         notBefore = clock.instant().plus(AFTER_FAILURE);
+        looking.failed(new IOException("the nightly backup failed", e));
         LOG.error(
             "the backup failed and is tried again in an hour: {}",
             place

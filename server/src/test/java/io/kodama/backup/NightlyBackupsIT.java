@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kodama.app.Server;
 import io.kodama.app.TestServers;
 import io.kodama.config.Config;
+import io.kodama.runtime.BackgroundJob;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -130,6 +132,20 @@ class NightlyBackupsIT {
       backups.makeIfDue();
     }
     assertThat(kept()).isEmpty();
+  }
+
+  @Test
+  void shouldCountAFailedBackup() throws IOException {
+    Config config = TestServers.config(folder, Map.of("backup.at", "3:30"));
+    BackupPlace place = new FolderPlace(Files.createFile(folder.resolve("not-a-directory")));
+    List<String> failures = new ArrayList<>();
+
+    try (NightlyBackups backups =
+        BackgroundJob.countedBy(job -> () -> failures.add(job), () -> backups(config, place))) {
+      backups.makeIfDue();
+    }
+
+    assertThat(failures).containsExactly("nightly-backups");
   }
 
   @Test
