@@ -3595,7 +3595,7 @@ paths:
       summary: Take a room along
       description: |
         A ZIP with all messages and files: pages to read without a server, or lines for Mattermost or another Kodama. It is made
-        while it is sent.
+        while it is sent. It contains only what the API shows the caller: no email addresses, administrator roles or deactivation.
       parameters:
         - {name: format, in: query, schema: {type: string, enum: [html, mattermost, kodama], default: html}}
       responses:
@@ -7080,7 +7080,7 @@ components:
       required: [import_id, state, told, report]
       properties:
         import_id: {$ref: "#/components/schemas/Id"}
-        state: {type: string, enum: [running, done, failed]}
+        state: {type: string, enum: [running, done, failed], description: "`failed` also if nothing in the file is recognized or it exceeds a limit."}
         told: {type: string, description: "How far it is, or why it failed."}
         report:
           type: object
@@ -7088,11 +7088,11 @@ components:
           properties:
             counted:
               type: object
-              description: "Of `people`, `rooms`, `messages`, `files`, `emoji`, `replies`, `reactions`, `edited` and `pinned`: what was read is all the others together."
+              description: "Of `people`, `rooms`, `messages`, `files`, `emoji`, `replies`, `reactions`, `edited`, `pinned` and `other`: what was read is all the others together."
               additionalProperties: {$ref: "#/components/schemas/Counted"}
             named:
               type: array
-              description: "What was left out or failed, with its place and why: the first 200."
+              description: "Notes to review (guests, administrators, settings), then the records that were skipped or failed: the first 200 for each reason."
               items: {type: string}
     Export:
       type: object
