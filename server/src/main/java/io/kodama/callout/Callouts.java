@@ -3,6 +3,7 @@ package io.kodama.callout;
 import io.kodama.push.http.HttpService;
 import io.kodama.push.http.Reach;
 import io.kodama.push.http.WebhookClient;
+import io.kodama.runtime.BackgroundJob;
 import io.kodama.runtime.Workers;
 import io.kodama.store.ChangeStore;
 import io.kodama.store.ListenerStore;
@@ -16,8 +17,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Schedules the deliveries of outgoing webhooks. Each webhook with pending events gets a {@link
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Callouts implements AutoCloseable {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Callouts.class);
+  private static final String JOB = "callout";
 
   /** Much longer than a turn. After a crash, the webhook waits until its lease has expired. */
   private static final Duration LEASE = Duration.ofMinutes(2);
@@ -43,7 +42,8 @@ public final class Callouts implements AutoCloseable {
   private final Slots slots = new Slots();
   private final Semaphore database = new Semaphore(CONNECTIONS, true);
   private final ReentrantLock dispatching = new ReentrantLock();
-  private final Workers poller = new Workers("callout", 1, this::dispatch);
+  private final BackgroundJob job = new BackgroundJob(JOB);
+  private final Workers poller = new Workers(JOB, 1, this::dispatch);
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("callout-turn-", 0).factory());
 
@@ -104,8 +104,11 @@ public final class Callouts implements AutoCloseable {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } catch (RuntimeException e) {
-      LOG.warn("outgoing webhook {} failed and is retried when its lease expires", task.id(), e);
+    } catch (RuntimeException | Error e) {
+      // The webhook is retried when its lease expires.
+      if (!threads.isShutdown()) {
+        job.failed(e);
+      }
     }
   }
 
