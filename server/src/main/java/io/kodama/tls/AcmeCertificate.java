@@ -94,6 +94,7 @@ public final class AcmeCertificate implements AutoCloseable {
         order(planned != null && planned.hasWindow() ? planned.certificate() : null);
       } catch (StartFailure e) {
         LOG.error("certificate renewal failed: {}", e.getMessage());
+        renewal.failed(e);
       }
     }
   }

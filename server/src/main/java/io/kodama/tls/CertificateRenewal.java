@@ -2,6 +2,7 @@ package io.kodama.tls;
 
 import io.kodama.config.ConfigException;
 import io.kodama.config.HttpConfig;
+import io.kodama.runtime.BackgroundJob;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -28,6 +29,7 @@ public final class CertificateRenewal implements AutoCloseable {
   private final HttpConfig.Tls files;
   private final InstantSource clock;
   private final CurrentCertificate current;
+  private final BackgroundJob job = new BackgroundJob("certificate");
 
   private CertificateFiles used;
   private ServerCertificate certificate;
@@ -83,7 +85,7 @@ public final class CertificateRenewal implements AutoCloseable {
     try {
       while (true) {
         Thread.sleep(PERIOD);
-        look();
+        job.run(this::look);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -145,8 +145,8 @@ public final class SmtpCarrier implements Carrier {
               Base64.getEncoder().encodeToString(response.getBytes(StandardCharsets.UTF_8)));
     }
     if (code == CHALLENGE) {
-      code =
-          transport.simpleCommand(""); // An error challenge; the final reply follows an empty line.
+      // An error challenge. The final reply follows an empty line.
+      code = transport.simpleCommand("");
     }
     if (code != AUTHENTICATED) {
       throw new AuthenticationFailedException(transport.getLastServerResponse());
