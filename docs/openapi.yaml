@@ -1387,7 +1387,8 @@ paths:
       description: |
         A ZIP with `account.json`, `sign-ins.json`, `picture.jpg` if there is one, and lists with one item a line: `rooms.json`,
         `messages.json` with what the caller wrote, `reactions.json` and `saved.json`; and under `files/` what the caller sent. It is made
-        while it is sent, so its size is not told; a few are sent at a time (503).
+        while it is sent, so its size is not told; a few are sent at a time (503). A room that the caller has left has the name it had
+        then, and its messages have no `reactions`, `replies` or `pinned_at`.
       responses:
         "200":
           description: The archive. A connection that ends before its time means that it is not whole.
@@ -2567,8 +2568,10 @@ paths:
         30 seconds without a byte end it (408). `max_file_size` of the settings says how large a file may be,
         and `file_quota` and `file_quota_per_person` how much there is room for, files on their way included (413).
 
-        What it is, the server finds out from its bytes. Where a picture or film was taken is taken out of it; `size` is that of
-        what is kept. With `Content-Digest: sha-256=:…:` (RFC 9530) the server compares what arrived (422).
+        What it is, the server finds out from its bytes. GPS locations are removed from the Exif and XMP metadata of images (in any XMP
+        namespace) and from the metadata of MP4 and QuickTime videos. GPS tracks inside a video stream, tags of other video formats and
+        place names in captions are not removed. `size` is that of the stored file.
+        With `Content-Digest: sha-256=:…:` (RFC 9530) the server compares what arrived (422).
       parameters:
         - name: name
           in: query
@@ -3075,7 +3078,7 @@ paths:
         Width, case, accents, hiragana or katakana, old or new forms of a kanji make no difference; in quotes accents and kana do.
         A message is found within two seconds of its ack, and never again once it is deleted.
       parameters:
-        - {name: q, in: query, required: true, schema: {type: string, maxLength: 1000}}
+        - {name: q, in: query, required: true, description: "At most 1,000 Unicode code points. Every word and filter applies.", schema: {type: string, maxLength: 1000}}
         - {name: sort, in: query, schema: {type: string, enum: [newest, best], default: newest}}
         - name: time_zone
           in: query
@@ -4757,6 +4760,9 @@ paths:
         The body is an export of Slack (ZIP), Mattermost (JSON lines, alone or in a ZIP) or another Kodama, a talk that LINE saved, or a
         table of people; what it is shows in what stands in it. It is brought in the background, one at a time. The same again brings
         only what is new. `./kodama import` does more: it says who is who, and fetches files that an export only names.
+
+        The body has no size limit, but it must fit into the server's temporary directory with 64 MiB to spare; otherwise the response is
+        413 `too_large`. An import that waits for another one has the state `running`.
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - {name: name, in: query, description: What the file is called., schema: {type: string, maxLength: 256}}
@@ -6471,7 +6477,7 @@ components:
         size: {type: integer, format: int64, minimum: 0, description: In bytes.}
         width: {type: integer, minimum: 1, description: "In pixels, as shown; of what can be looked at."}
         height: {type: integer, minimum: 1}
-        duration_ms: {type: integer, format: int64, minimum: 1, description: How long it plays.}
+        duration_ms: {type: integer, format: int64, minimum: 1, description: "The duration in milliseconds. Present for MP4, QuickTime, WebM, Matroska, Ogg, MP3, AAC, FLAC, WAV, AIFF, AU, CAF, AMR, ASF and AVI files."}
         preview:
           type: array
           description: How wide the smaller pictures of it are, at most.
@@ -6486,7 +6492,7 @@ components:
         size: {type: integer, format: int64, minimum: 0, description: In bytes.}
         width: {type: integer, minimum: 1, description: "In pixels, as shown; of what can be looked at."}
         height: {type: integer, minimum: 1}
-        duration_ms: {type: integer, format: int64, minimum: 1, description: How long it plays.}
+        duration_ms: {type: integer, format: int64, minimum: 1, description: "The duration in milliseconds. Present for MP4, QuickTime, WebM, Matroska, Ogg, MP3, AAC, FLAC, WAV, AIFF, AU, CAF, AMR, ASF and AVI files."}
         preview:
           type: array
           description: How wide the smaller pictures of it are, at most.
