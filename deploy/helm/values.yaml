@@ -146,9 +146,9 @@ networkPolicy:
   from:
     - {kubernetes.io/metadata.name: ingress-nginx}
     - {kubernetes.io/metadata.name: monitoring}
-  # PostgreSQL, PgBouncer, Redis, its Sentinels, RabbitMQ with and without TLS, and a collector of traces. The ports of
-  # services.cassandra are added, and API pods also reach files.s3.endpoint.
-  servicePorts: [5432, 6432, 6379, 26379, 5671, 5672, 4318]
+  # PostgreSQL, Redis, its Sentinels, RabbitMQ with and without TLS, and a collector of traces. The ports of services.cassandra
+  # are added, and API pods also reach files.s3.endpoint. Add 6432 for PgBouncer on its default port.
+  servicePorts: [5432, 6379, 26379, 5671, 5672, 4318]
 
 # For the Prometheus operator.
 serviceMonitor:
