@@ -14,6 +14,7 @@ import io.kodama.runtime.PeriodicTask;
 import io.kodama.runtime.StartFailure;
 import io.kodama.telemetry.Metrics;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -138,7 +139,7 @@ final class FileVaults {
       isReady.set(true);
       LOG.info("{} answers", settings);
     } catch (IOException e) {
-      LOG.debug("{} still does not answer: {}", settings, e.toString());
+      throw new UncheckedIOException(settings + " is still unreachable", e);
     }
   }
 

@@ -2,6 +2,7 @@ package io.kodama.redis;
 
 import io.kodama.config.ConfigException;
 import io.kodama.config.Credentials;
+import io.kodama.runtime.BackgroundJob;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.ClientOptions.DisconnectedBehavior;
 import io.lettuce.core.RedisClient;
@@ -75,6 +76,7 @@ public final class RedisClients implements AutoCloseable {
   private final Sockets sockets;
   private final StatefulRedisConnection<String, byte[]> connection;
   private final ScheduledThreadPoolExecutor timer;
+  private final BackgroundJob timerJob = new BackgroundJob("redis-timer");
   private volatile long lastPulseNanos;
   private volatile boolean closed;
 
@@ -253,16 +255,8 @@ public final class RedisClients implements AutoCloseable {
    * @return cancel it to stop
    */
   public Future<?> every(Duration period, Runnable task) {
-    Runnable guarded =
-        () -> {
-          try {
-            task.run();
-          } catch (RuntimeException e) {
-            LOG.atError().setCause(e).log("a recurring Redis task failed");
-          }
-        };
     long millis = period.toMillis();
-    return timer.scheduleAtFixedRate(guarded, millis, millis, TimeUnit.MILLISECONDS);
+    return timer.scheduleAtFixedRate(timerJob.guard(task), millis, millis, TimeUnit.MILLISECONDS);
   }
 
   /** Whether Redis answered within the last seconds. */
