@@ -24,12 +24,13 @@ final class BoundedZip {
   /** Deflate cannot exceed 1,032 to 1, so only overlapping entries and the like reach this. */
   static final int MAX_RATIO = 1_100;
 
-  /** The other methods need libraries that Kodama does not ship, or unbounded memory. */
+  /** The other methods are obsolete, or need libraries that Kodama does not ship. */
   private static final Set<Integer> METHODS =
       Set.of(
           ZipMethod.STORED.getCode(),
           ZipMethod.DEFLATED.getCode(),
-          ZipMethod.ENHANCED_DEFLATED.getCode());
+          ZipMethod.ENHANCED_DEFLATED.getCode(),
+          ZipMethod.BZIP2.getCode());
 
   private BoundedZip() {}
 

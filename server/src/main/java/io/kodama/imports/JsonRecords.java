@@ -171,7 +171,7 @@ public final class JsonRecords {
     private String place = "";
 
     /**
-     * @param endsAtLine whether {@link #read} reports the end of input at each line feed
+     * @param endsAtLine whether {@link #read} reports the end of input at each LF, CRLF or CR
      */
     Text(Reader in, boolean endsAtLine) {
       this.in = in;
@@ -201,7 +201,7 @@ public final class JsonRecords {
     }
 
     private boolean hasMoreInRecord() throws IOException {
-      return hasMore() && !(endsAtLine && buffer[next] == '\n');
+      return hasMore() && !(endsAtLine && (buffer[next] == '\n' || buffer[next] == '\r'));
     }
 
     private char take() {
@@ -223,7 +223,7 @@ public final class JsonRecords {
       while (hasMoreInRecord()) {
         take();
       }
-      if (hasMore()) {
+      if (hasMore() && buffer[next++] == '\r' && hasMore() && buffer[next] == '\n') {
         next++;
       }
     }

@@ -39,7 +39,7 @@ class JsonRecordsTest {
 
   @Test
   void shouldNameEveryLineThatIsNotOneObject() {
-    lines("\uFEFF{}\r\n\r\n{\n7\n{} {}\n  {}");
+    lines("\uFEFF{}\r\n\r\n{\r7\n{} {}\n  {}");
 
     assertThat(places).containsExactly("f, line 1", "f, line 6");
     assertThat(heard.skipped)
@@ -97,7 +97,9 @@ class JsonRecordsTest {
           lines(text + "\n{}");
 
           long expected =
-              List.of(text.split("\n", -1)).stream().filter(line -> !line.trim().isEmpty()).count()
+              List.of(text.split("[\r\n]", -1)).stream()
+                      .filter(line -> !line.trim().isEmpty())
+                      .count()
                   + 1;
           assertThat(places.size() + heard.leftOut.size()).isEqualTo(expected);
         });

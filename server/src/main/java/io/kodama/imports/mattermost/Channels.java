@@ -32,6 +32,7 @@ final class Channels {
   private final Map<String, Set<String>> members = new HashMap<>();
   private final Map<String, Set<String>> talks = new LinkedHashMap<>();
   private final Map<String, Set<String>> admins = new HashMap<>();
+  private final Map<String, String> headers = new HashMap<>();
   private final MemoryBudget budget = new MemoryBudget("channels and memberships");
 
   /** Of a channel, or of the one that a post is in. */
@@ -94,6 +95,10 @@ final class Channels {
       }
     }
     String id = "mattermost:@" + String.join("+", people);
+    if (value.hasNonNull("header")) {
+      budget.keep(id, value.path("header").asText());
+      headers.put(id, value.path("header").asText());
+    }
     if (talks.putIfAbsent(id, people) == null) {
       budget.keep(id);
       people.forEach(budget::keep);
@@ -125,7 +130,9 @@ final class Channels {
           people.forEach(username -> ids.add(MattermostSource.person(username)));
           SourceRoom.Kind kind =
               people.size() == 2 ? SourceRoom.Kind.DIRECT : SourceRoom.Kind.GROUP;
-          sink.room(new SourceRoom(id, kind, null, ids, null, false));
+          sink.room(
+              new SourceRoom(id, kind, null, ids, null, false)
+                  .describedAs(headers.getOrDefault(id, "")));
         });
   }
 }

@@ -95,6 +95,19 @@ class MattermostSourceTest {
   }
 
   @Test
+  void shouldKeepChannelAdminsAndHeaders() {
+    String lines =
+        """
+        {"type":"channel","channel":{"team":"a","name":"all","header":"Top","purpose":"Why"}}
+        {"type":"user","user":{"username":"yuzu","teams":[{"name":"a","channels":[{"name":"all","roles":"channel_user channel_admin"}]}]}}
+        {"type":"direct_channel","direct_channel":{"members":["maru","yuzu"],"header":"Ours"}}""";
+
+    assertThat(read(List.of(lines)).rooms.values())
+        .extracting(room -> room.description() + room.admins())
+        .containsExactly("Top\nWhy[mattermost:yuzu]", "Ours[]");
+  }
+
+  @Test
   void shouldTakeNoFilesFromElsewhere() {
     assertThat(read(LINES).messages)
         .flatExtracting(SourceMessage::files)
