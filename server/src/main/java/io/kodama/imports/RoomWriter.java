@@ -58,6 +58,7 @@ final class RoomWriter {
   private final @Nullable RoomId room;
   private final boolean isOurs;
   private final boolean isInUse;
+  private final long startedMillis;
   private final Set<UserId> writers = new HashSet<>();
   private final Map<UUID, Item> waiting = new LinkedHashMap<>();
   private final Map<String, Integer> sameTime = new HashMap<>();
@@ -106,6 +107,7 @@ final class RoomWriter {
     this.room = home.id();
     this.isOurs = home.isOurs();
     this.isInUse = home.isInUse();
+    this.startedMillis = ports.clock().millis();
   }
 
   /** Returns the source ids of the authors. */
@@ -184,7 +186,7 @@ final class RoomWriter {
    */
   private void store(RoomId home, List<Item> news, Map<UUID, Long> places, List<Planned> changes)
       throws IOException {
-    admit(home, news);
+    Set<UserId> early = admit(home, news);
     Map<UUID, Long> stored = new LinkedHashMap<>();
     Map<Draft, SourceMessage> drafts = new LinkedHashMap<>();
     Set<UUID> drafted = new HashSet<>();
@@ -203,6 +205,9 @@ final class RoomWriter {
       }
     }
     append(home, drafts, stored);
+    if (!early.isEmpty()) {
+      ports.imports().admitWriters(home, early, ports.clock().instant());
+    }
     newest += drafts.size();
     if (isOurs && !stored.containsValue(newest)) {
       throw new IOException("somebody else wrote in a room that nobody is in: " + home);
@@ -240,14 +245,26 @@ final class RoomWriter {
     }
   }
 
-  private void admit(RoomId home, List<Item> news) {
+  /**
+   * The store accepts a message only if its author left the room after it. For a message dated in
+   * the future, as with a wrong clock or time zone, that time is moved until the batch is stored.
+   *
+   * @return the authors whose time was moved
+   */
+  private Set<UserId> admit(RoomId home, List<Item> news) {
     Set<UserId> more = new HashSet<>();
     news.forEach(item -> more.add(author(item.message())));
+    long latest = news.stream().mapToLong(item -> item.message().atMillis()).max().orElse(0);
+    if (latest > startedMillis) {
+      ports.imports().admitWriters(home, more, Instant.ofEpochMilli(latest));
+      return more;
+    }
     more.removeAll(writers);
     if (!more.isEmpty()) {
       ports.imports().admitWriters(home, more, ports.clock().instant());
       writers.addAll(more);
     }
+    return Set.of();
   }
 
   private UserId author(SourceMessage message) {

@@ -20,6 +20,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -152,6 +153,16 @@ class ImportReportIT {
         .extracting(Member::username, Member::role)
         .containsExactly(Tuple.tuple("ext", Role.MEMBER), Tuple.tuple("mika", Role.OWNER));
     assertThat(team.importFrom(export).isWhole()).as("a rerun with nothing new").isTrue();
+  }
+
+  @Test
+  void shouldImportAMessageDatedInTheFuture() throws Exception {
+    Instant future = Instant.parse("2999-01-01T00:00:00Z");
+
+    team.importFrom(file(MATTERMOST.replace("1777600000000", "" + future.toEpochMilli())));
+
+    assertThat(team.messages(room("Ops")).getFirst().timestamp()).isEqualTo(future);
+    assertThat(team.stores.rooms().departedSince(future.minusSeconds(1))).isEmpty();
   }
 
   @Test
