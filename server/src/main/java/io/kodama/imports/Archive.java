@@ -1,5 +1,6 @@
 package io.kodama.imports;
 
+import io.kodama.message.Normalization;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -107,7 +108,7 @@ public final class Archive implements AutoCloseable {
 
   /** The one form of a name, for those that come from elsewhere. */
   public static String normal(String name) {
-    return Normalizer.normalize(name, Normalizer.Form.NFC);
+    return Normalization.of(name, Normalizer.Form.NFC);
   }
 
   public Set<String> names() {

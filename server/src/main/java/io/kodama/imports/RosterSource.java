@@ -51,6 +51,7 @@ public final class RosterSource implements Source {
     String id = email == null ? entry.name() : email.toLowerCase(Locale.ROOT);
     String name = entry.name().isBlank() ? id.replaceFirst("@.*", "") : entry.name();
     String username = email == null ? name : email.replaceFirst("@.*", "");
-    return new SourcePerson("people:" + id, username, name, email);
+    return new SourcePerson("people:" + id, username, name, email)
+        .as(entry.isGuest() ? SourcePerson.Type.GUEST : SourcePerson.Type.MEMBER);
   }
 }

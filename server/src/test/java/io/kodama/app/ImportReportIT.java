@@ -156,6 +156,19 @@ class ImportReportIT {
   }
 
   @Test
+  void shouldDeactivateTheGuestsOfAUserList() throws Exception {
+    String list =
+        "displayName,mail,userType\nExt,ext@vendor.example,Guest\nLou,lou@team.example,Member\n";
+
+    assertThat(team.importFrom(file(list)).notes())
+        .singleElement()
+        .asString()
+        .startsWith("Guest ext ");
+    assertThat(team.account("ext").active()).isFalse();
+    assertThat(team.account("lou").active()).isTrue();
+  }
+
+  @Test
   void shouldImportAMessageDatedInTheFuture() throws Exception {
     Instant future = Instant.parse("2999-01-01T00:00:00Z");
 
