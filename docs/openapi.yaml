@@ -362,7 +362,7 @@ paths:
         For servers where who registers proves an e-mail address: `email_domains` in `GET /server` says of which domains (422 for others).
         The link leads to a page like that of an invitation; its code is the `invite` of `POST /auth/register`, good once within a day,
         and the account has that address. Who has an account already gets a link for a new password instead: the answer does not tell.
-        Three letters an hour at most go to one address. 403 `registration_closed` where no address opens an account.
+        One address receives at most three emails at once, then one every 20 minutes. 403 `registration_closed` where no address opens an account.
       security: [{}]
       requestBody:
         required: true

@@ -35,8 +35,12 @@ FROM users u WHERE u.user_id = :user_id AND NOT u.former FOR NO KEY UPDATE OF u
 UPDATE users SET email = :email, is_admin = :is_admin, deactivated = :deactivated WHERE user_id = :user_id
 
 -- name: standings_since
+-- A full load also returns every bot, because access tokens of earlier releases do not say that their user is one.
 SELECT u.user_id, u.deactivated, u.is_admin, b.rights, u.standing_at, u.is_bot, u.credential_epoch, u.kept_credential
 FROM users u LEFT JOIN bots b ON b.user_id = u.user_id WHERE u.standing_at >= :time
+UNION ALL
+SELECT u.user_id, u.deactivated, u.is_admin, b.rights, u.created_at, u.is_bot, u.credential_epoch, u.kept_credential
+FROM bots b JOIN users u ON u.user_id = b.user_id WHERE :time::timestamptz <= 'epoch' AND u.standing_at IS NULL
 
 -- name: lock_user
 SELECT former FROM users WHERE user_id = :user_id FOR UPDATE

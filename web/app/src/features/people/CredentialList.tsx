@@ -32,7 +32,7 @@ export function CredentialList({
     return known === undefined ? kind : t(`credentials.kind.${known}`);
   };
   return (
-    <section>
+    <section className="my-3">
       <h3 className="font-semibold text-sm">{t("credentials.title")}</h3>
       <ul aria-busy={busy} className="divide-y divide-line">
         {credentials.map(({ credentialId, kind, name, createdAt }) => (

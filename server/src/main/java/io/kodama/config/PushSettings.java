@@ -53,7 +53,7 @@ final class PushSettings {
           "push.private-networks",
           "",
           networks(),
-          "Push services at these addresses may be called though they are not public, without TLS too. A browser names its service itself: without this rule any user could have the server call machines behind your firewall.");
+          "Private addresses that the server may call for push services, outgoing webhooks and bots, also without TLS. Users choose these URLs: without this rule, any user could make the server call machines behind your firewall.");
   static final Setting<Path> FCM_KEY_FILE =
       SECTION.add(
           "push.fcm-key-file",

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.auth.AccessTokens;
+import io.kodama.auth.AccessTokens.Verified;
 import io.kodama.auth.Assistants;
+import io.kodama.auth.Revocations;
+import io.kodama.auth.SigningKeys;
 import io.kodama.message.RoomId;
 import io.kodama.store.Actor;
 import io.kodama.store.Credential;
@@ -16,9 +20,11 @@ import io.kodama.store.TokenStore.Right;
 import io.kodama.store.postgres.PostgresAssistantStore;
 import io.kodama.store.postgres.PostgresCredentialStore;
 import io.kodama.store.postgres.PostgresResetStore;
+import io.kodama.store.postgres.PostgresTokenStore;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -258,6 +264,21 @@ class CredentialsIT {
 
     assertThat(working()).isEmpty();
     assertThat(works(signIn(ann))).isTrue();
+  }
+
+  @Test
+  void shouldLimitABotsTokenFromRelease2ToItsRightsAfterAStart() {
+    Person bot = api.newBot("read");
+    try (Revocations started = new Revocations(Duration.ofHours(1), InstantSource.system())) {
+      started.start(new PostgresTokenStore(api.database), api.users);
+      AccessTokens tokens =
+          new AccessTokens(SigningKeys.ephemeral(), started, InstantSource.system());
+
+      Verified verified =
+          tokens.verify(tokens.issue(bot.userId(), null, false, Duration.ofDays(1)));
+
+      assertThat(((Verified.Valid) verified).botRights()).containsExactly(Right.READ);
+    }
   }
 
   @Test

@@ -179,8 +179,6 @@ class ReleasedDataIT {
           DriverManager.getConnection(postgres.jdbcUrl(), postgres.user(), "")) {
         load(connection, new Left(latest, latest.data().resolve(TEAM)), UnaryOperator.identity());
         Map<String, String> tables = DatabaseText.tables(connection);
-        // This column only makes every server reload the user, so a migration may set it.
-        tables.computeIfPresent("users", (_, columns) -> columns.replace(", standing_at", ""));
         Map<String, List<String>> then = rows(connection, tables);
 
         assertThat(migrate(postgres)).isEqualTo("The schema is up to date.\n");
