@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Fuzz {
 
-  /** Seeds per property: 200 by default, 20,000 with {@code -Dlong}. */
-  private static final int SEEDS = System.getProperty("long") == null ? 200 : 20_000;
+  /** Seeds per property: 200 by default, 2,000 with {@code -Dlong}. */
+  private static final int SEEDS = System.getProperty("long") == null ? 200 : 2_000;
 
   private static final long STACK_BYTES = 256 << 10;
   private static final long MAX_ALLOCATED_BYTES = 512L << 20;

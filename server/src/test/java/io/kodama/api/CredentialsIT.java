@@ -59,7 +59,7 @@ class CredentialsIT {
     REMOVAL
   }
 
-  /** What the user does is done from a session of its own. */
+  /** The user acts from a separate session, which stays valid. */
   private void revoke(Person user, Revocation how) {
     String path = "/admin/users/" + user.id();
     Map<String, String> passwords =
