@@ -52,7 +52,8 @@ final class SearchRoutes {
 
   record Hits(
       List<Fitting> messages,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean incomplete) {}
 
   record Fitting(
       @JsonUnwrapped Message message,
@@ -87,7 +88,10 @@ final class SearchRoutes {
       fitting.add(new Fitting(message, places(found.get(fitting.size()))));
     }
     boolean isCut = fitting.size() < found.size();
-    return new Hits(fitting, isCut ? found.get(fitting.size() - 1).cursor() : page.nextCursor());
+    return new Hits(
+        fitting,
+        isCut ? found.get(fitting.size() - 1).cursor() : page.nextCursor(),
+        !page.isComplete());
   }
 
   private static List<List<Integer>> places(Found found) {

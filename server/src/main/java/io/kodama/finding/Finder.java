@@ -1,5 +1,7 @@
 package io.kodama.finding;
 
+import io.kodama.finding.Indexes.Answering;
+import io.kodama.finding.Selector.Reading;
 import io.kodama.message.Attachment;
 import io.kodama.message.FoldedText.Span;
 import io.kodama.message.Message;
@@ -37,12 +39,12 @@ public final class Finder {
   private static final int ROUNDS = 10;
 
   private final SearchStore store;
-  private final Supplier<SearchIndex> indexes;
+  private final Supplier<Answering> indexes;
 
   /**
    * @param indexes the one to ask now
    */
-  public Finder(SearchStore store, Supplier<SearchIndex> indexes) {
+  public Finder(SearchStore store, Supplier<Answering> indexes) {
     this.store = store;
     this.indexes = indexes;
   }
@@ -62,8 +64,9 @@ public final class Finder {
 
   /**
    * @param nextCursor null when there is no more
+   * @param isComplete false while the index is being built, when messages may be missing
    */
-  public record Page(List<Found> found, @Nullable String nextCursor) {}
+  public record Page(List<Found> found, @Nullable String nextCursor, boolean isComplete) {}
 
   /**
    * @param cursor of the page before; null for the first
@@ -72,60 +75,68 @@ public final class Finder {
   public Page find(
       UserId reader, SearchQuery query, Order order, @Nullable String cursor, int limit)
       throws IOException {
-    Optional<Selection> selection = new Selector(store, reader).select(query);
-    if (selection.isEmpty()) {
-      return new Page(List.of(), null);
+    List<Reading> readings = Selector.readings(store, reader, query);
+    if (readings.isEmpty()) {
+      return new Page(List.of(), null, true);
     }
-    SearchIndex index = indexes.get();
+    List<Selection> selections = readings.stream().map(Reading::selection).toList();
+    Answering answering = indexes.get();
     Pages pages =
         order == Order.NEWEST
-            ? new NewestPages(index, selection.get(), cursor)
-            : new BestPages(index, selection.get(), cursor);
+            ? new NewestPages(answering.index(), selections, cursor)
+            : new BestPages(answering.index(), selections, cursor);
     Map<MessageId, Found> found = new LinkedHashMap<>();
     String last = null;
     for (int round = 0; round < ROUNDS && found.size() <= limit; round++) {
       List<Hit> hits = pages.next(limit + SPARE);
       if (hits.isEmpty()) {
-        return new Page(List.copyOf(found.values()), null);
+        return new Page(List.copyOf(found.values()), null, answering.isComplete());
       }
       Map<MessageId, String> cursors = new HashMap<>();
       for (Hit hit : hits) {
         last = pages.after(hit);
         cursors.put(hit.messageId(), last);
       }
-      for (Found each : look(reader, query, hits, cursors)) {
+      for (Found each : look(reader, readings, hits, cursors)) {
         found.putIfAbsent(each.message().messageId(), each);
       }
     }
     List<Found> page = new ArrayList<>(found.values());
     if (page.size() <= limit) {
-      return new Page(page, last);
+      return new Page(page, last, answering.isComplete());
     }
     List<Found> full = page.subList(0, limit);
-    return new Page(List.copyOf(full), full.getLast().cursor());
+    return new Page(List.copyOf(full), full.getLast().cursor(), answering.isComplete());
   }
 
   private List<Found> look(
-      UserId reader, SearchQuery query, List<Hit> hits, Map<MessageId, String> cursors) {
+      UserId reader, List<Reading> readings, List<Hit> hits, Map<MessageId, String> cursors) {
     List<MessagePlace> places =
         hits.stream().map(hit -> new MessagePlace(hit.roomId(), hit.seq())).toList();
     List<Found> found = new ArrayList<>();
     for (Message message : store.visible(reader, places)) {
       String cursor = cursors.get(message.messageId());
       if (cursor != null) { // else another message stands there since: the store is a restored one
-        matches(message, query).ifPresent(spans -> found.add(new Found(message, cursor, spans)));
+        matches(message, readings).ifPresent(spans -> found.add(new Found(message, cursor, spans)));
       }
     }
     return found;
   }
 
-  /** Where a message says what is looked for; nothing when it does not. */
-  static Optional<List<Span>> matches(Message message, SearchQuery query) {
+  /** Returns the matches of the first reading that a message satisfies; empty if there is none. */
+  private static Optional<List<Span>> matches(Message message, List<Reading> readings) {
     if (message.isDeleted()) {
       return Optional.empty();
     }
     Said content = new Said(message.content());
     List<Said> files = message.files().stream().map(Attachment::name).map(Said::new).toList();
+    return readings.stream()
+        .filter(reading -> reading.selection().admits(message))
+        .flatMap(reading -> matches(content, files, reading.query()).stream())
+        .findFirst();
+  }
+
+  private static Optional<List<Span>> matches(Said content, List<Said> files, SearchQuery query) {
     for (Phrase phrase : query.without()) {
       if (!phrase.in(content).isEmpty() || isIn(phrase, files)) {
         return Optional.empty();
@@ -174,18 +185,18 @@ public final class Finder {
 
   private static final class NewestPages implements Pages {
     private final SearchIndex index;
-    private final Selection selection;
+    private final List<Selection> selections;
     private MessageId before;
 
-    NewestPages(SearchIndex index, Selection selection, @Nullable String cursor) {
+    NewestPages(SearchIndex index, List<Selection> selections, @Nullable String cursor) {
       this.index = index;
-      this.selection = selection;
+      this.selections = selections;
       this.before = cursor == null ? new MessageId(Long.MAX_VALUE) : id(cursor);
     }
 
     @Override
     public List<Hit> next(int count) throws IOException {
-      List<Hit> hits = index.newest(selection, before, count);
+      List<Hit> hits = index.newest(selections, before, count);
       if (!hits.isEmpty()) {
         before = hits.getLast().messageId();
       }
@@ -203,14 +214,14 @@ public final class Finder {
     private static final char BETWEEN = '-';
 
     private final SearchIndex index;
-    private final Selection selection;
+    private final List<Selection> selections;
     private @Nullable MessageId upTo;
     private int skip;
     private int passed;
 
-    BestPages(SearchIndex index, Selection selection, @Nullable String cursor) {
+    BestPages(SearchIndex index, List<Selection> selections, @Nullable String cursor) {
       this.index = index;
-      this.selection = selection;
+      this.selections = selections;
       if (cursor != null) {
         int between = cursor.indexOf(BETWEEN);
         if (between < 0) {
@@ -226,14 +237,14 @@ public final class Finder {
     public List<Hit> next(int count) throws IOException {
       MessageId end = upTo;
       if (end == null) {
-        List<Hit> newest = index.newest(selection, new MessageId(Long.MAX_VALUE), 1);
+        List<Hit> newest = index.newest(selections, new MessageId(Long.MAX_VALUE), 1);
         if (newest.isEmpty()) {
           return List.of();
         }
         end = newest.getFirst().messageId();
         upTo = end;
       }
-      List<Hit> hits = index.best(selection, end, skip, count);
+      List<Hit> hits = index.best(selections, end, skip, count);
       skip += hits.size();
       return hits;
     }

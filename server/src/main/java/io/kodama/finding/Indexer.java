@@ -57,6 +57,7 @@ final class Indexer implements AutoCloseable {
   private final SearchIndex index;
   private final Places places;
   private final Pace pace;
+  private final Duration searchTimeout;
   private final PeriodicTask working = new PeriodicTask("search index", PERIOD, this::work);
   private final Map<RoomId, RoomHead> waiting = new LinkedHashMap<>();
   private @Nullable String mark;
@@ -79,10 +80,15 @@ final class Indexer implements AutoCloseable {
    * @throws IOException when the index cannot be read
    */
   Indexer(SearchStore store, SearchIndex index) throws IOException {
-    this(store, index, Pace.ofMachine());
+    this(store, index, Pace.ofMachine(), PATIENCE);
   }
 
-  Indexer(SearchStore store, SearchIndex index, Pace pace) throws IOException {
+  /**
+   * @param searchTimeout how long a search waits for the index to catch up
+   */
+  Indexer(SearchStore store, SearchIndex index, Pace pace, Duration searchTimeout)
+      throws IOException {
+    this.searchTimeout = searchTimeout;
     this.store = store;
     this.index = index;
     this.places = index.places();
@@ -104,11 +110,16 @@ final class Indexer implements AutoCloseable {
     long now = System.nanoTime();
     lastSearch = now;
     while (pace.isBusy() && ended < awaited && !closing) {
-      if (System.nanoTime() - now > PATIENCE.toNanos()) {
+      if (System.nanoTime() - now > searchTimeout.toNanos()) {
         awaited = 0; // nor need others wait for it
       }
       LockSupport.parkNanos(POLL.toNanos());
     }
+  }
+
+  /** Keeps indexing for a while even if the machine is busy. Any thread; does not block. */
+  void prioritize() {
+    lastSearch = System.nanoTime();
   }
 
   private boolean isWanted() {

@@ -44,7 +44,7 @@ public final class Indexes implements AutoCloseable {
   private final SearchStore store;
   private final PeriodicTask watching = new PeriodicTask("search editions", PERIOD, this::watch);
   private volatile Edition answering;
-  private @Nullable Edition next;
+  private volatile @Nullable Edition next;
   private @Nullable Edition replaced;
   private boolean isClosed;
 
@@ -79,14 +79,28 @@ public final class Indexes implements AutoCloseable {
     return new Edition(number, index, indexer);
   }
 
-  /** The index to ask, for the next seconds. Any thread. */
-  public SearchIndex answering() {
+  /**
+   * The index to query during the next few seconds.
+   *
+   * @param isComplete false until it has caught up with the store for the first time since the
+   *     start, and while it has the format of an earlier release
+   */
+  public record Answering(SearchIndex index, boolean isComplete) {}
+
+  /** Returns the index to query. Any thread. */
+  public Answering answering() {
     Edition now = answering;
+    Edition coming = next;
+    boolean isOutdated = now.number() < 0;
+    if (isOutdated && coming != null) {
+      coming.indexer().prioritize();
+    }
     now.indexer().searched();
-    return now.index();
+    return new Answering(now.index(), !isOutdated && now.indexer().hasCaughtUp());
   }
 
-  private synchronized void watch() {
+  /** Starts, promotes or removes an edition as needed. */
+  synchronized void watch() {
     if (isClosed) {
       return;
     }

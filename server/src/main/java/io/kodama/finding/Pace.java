@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * Has somebody who can wait work while others leave room on the machine. What others need is seen
@@ -28,20 +30,27 @@ final class Pace {
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   private final DoubleSupplier load;
-  private long nextLook = System.nanoTime();
+  private final LongSupplier nanoTime;
+  private final LongConsumer parkNanos;
+  private long nextLook;
   private volatile boolean busy;
 
   /**
    * @param load of all cores since it was last asked for, 0 to 1
    */
-  Pace(DoubleSupplier load) {
+  Pace(DoubleSupplier load, LongSupplier nanoTime, LongConsumer parkNanos) {
     this.load = load;
+    this.nanoTime = nanoTime;
+    this.parkNanos = parkNanos;
+    this.nextLook = nanoTime.getAsLong();
   }
 
   static Pace ofMachine() {
-    return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean machine
-        ? new Pace(machine::getCpuLoad)
-        : new Pace(() -> 0);
+    DoubleSupplier load =
+        ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean machine
+            ? machine::getCpuLoad
+            : () -> 0;
+    return new Pace(load, System::nanoTime, LockSupport::parkNanos);
   }
 
   /** Whether others need the machine, so that work waits. Any thread. */
@@ -56,17 +65,17 @@ final class Pace {
    * @param wanted whether somebody waits for more of it
    */
   void rest(long nanos, BooleanSupplier wanted) {
-    long began = System.nanoTime();
+    long began = nanoTime.getAsLong();
     if (!busy && began - nextLook < 0) {
       return;
     }
     var _ = load.getAsDouble(); // from here on
     long rested;
     do {
-      LockSupport.parkNanos(PAUSE.toNanos());
-      rested = System.nanoTime() - began;
+      parkNanos.accept(PAUSE.toNanos());
+      rested = nanoTime.getAsLong() - began;
     } while (busy && rested < nanos * ((wanted.getAsBoolean() ? WANTED : UNWANTED) - 1));
     busy = load.getAsDouble() > BUSY;
-    nextLook = System.nanoTime() + PERIOD.toNanos();
+    nextLook = nanoTime.getAsLong() + PERIOD.toNanos();
   }
 }

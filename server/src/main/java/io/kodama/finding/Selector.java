@@ -12,6 +12,7 @@ import io.kodama.search.SearchQuery.Kind;
 import io.kodama.store.SearchStore;
 import io.kodama.store.SearchStore.Place;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -38,10 +40,9 @@ final class Selector {
 
   private static final Pattern COMMA = Pattern.compile("[,，、]");
 
-  private final SearchStore store;
-  private final UserId reader;
-  private List<Place> rooms = List.of();
-  private final Map<String, Set<String>> namePieces = new HashMap<>();
+  private final List<Place> rooms;
+  private final Function<String, Set<UserId>> usersCalled;
+  private final Map<String, Set<String>> namePieces;
   private final Set<RoomId> notIn = new HashSet<>();
   private final Set<UserId> notFrom = new HashSet<>();
   private final Set<Kind> has = EnumSet.noneOf(Kind.class);
@@ -51,18 +52,38 @@ final class Selector {
   private @Nullable Instant start;
   private @Nullable Instant end;
 
-  Selector(SearchStore store, UserId reader) {
-    this.store = store;
-    this.reader = reader;
+  /** One reading of a query, with its names resolved. */
+  record Reading(SearchQuery query, Selection selection) {}
+
+  private Selector(
+      List<Place> rooms,
+      Function<String, Set<UserId>> usersCalled,
+      Map<String, Set<String>> namePieces) {
+    this.rooms = rooms;
+    this.usersCalled = usersCalled;
+    this.namePieces = namePieces;
   }
 
-  /** Nothing when no message can fit. */
-  Optional<Selection> select(SearchQuery query) {
-    rooms =
+  /** Returns the readings of a query that can match a message. Each name is looked up once. */
+  static List<Reading> readings(SearchStore store, UserId reader, SearchQuery query) {
+    List<Place> rooms =
         store.rooms(
             reader,
             query.filters().stream()
                 .anyMatch(filter -> filter.condition() instanceof Condition.In));
+    Map<String, Set<UserId>> users = new HashMap<>();
+    Map<String, Set<String>> namePieces = new HashMap<>();
+    List<Reading> readings = new ArrayList<>();
+    for (SearchQuery each : query.readings()) {
+      new Selector(rooms, name -> users.computeIfAbsent(name, store::called), namePieces)
+          .select(each)
+          .ifPresent(selection -> readings.add(new Reading(each, selection)));
+    }
+    return readings;
+  }
+
+  /** Nothing when no message can fit. */
+  private Optional<Selection> select(SearchQuery query) {
     query.filters().forEach(this::add);
     Set<RoomId> where =
         in == null ? rooms.stream().map(Place::roomId).collect(Collectors.toSet()) : in;
@@ -91,7 +112,7 @@ final class Selector {
     boolean wanted = filter.wanted();
     switch (filter.condition()) {
       case Condition.From(String name) -> {
-        Set<UserId> users = store.called(name.startsWith("@") ? name.substring(1) : name);
+        Set<UserId> users = usersCalled.apply(name.startsWith("@") ? name.substring(1) : name);
         if (wanted) {
           from = from == null ? new HashSet<>() : from;
           from.addAll(users);

@@ -9,7 +9,10 @@ import java.util.List;
  */
 public interface IndexShelf {
 
-  /** The editions that are there, the oldest first. */
+  /**
+   * Returns the existing editions, oldest first. Editions in the format of an earlier release have
+   * negative numbers: they can be read and written, but some queries miss their older messages.
+   */
   List<Long> editions() throws IOException;
 
   /**

@@ -44,9 +44,19 @@ final class Letters {
     return (Character.isLetterOrDigit(c) || isMark(c)) && !isClose(c);
   }
 
+  /** Returns whether the character before an offset belongs to a word. */
+  static boolean followsWord(String text, int offset) {
+    return offset > 0 && isOfWord(text.codePointBefore(offset));
+  }
+
   /** Whether anybody looks for it: blanks, brackets and full stops only part what is meant. */
   static boolean isMeant(int c) {
-    return isClose(c) || isOfWord(c);
+    // Folding turns ½, ² and Ⅳ into digits and letters.
+    int type = Character.getType(c);
+    return isClose(c)
+        || isOfWord(c)
+        || type == Character.OTHER_NUMBER
+        || type == Character.LETTER_NUMBER;
   }
 
   private static boolean isMark(int c) {

@@ -7,16 +7,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that a message must say. Any thread.
+ * Text that a message must contain. Immutable.
  *
- * @param text as it was typed, without what nobody looks for at its ends
- * @param quoted whether it is meant just as it stands
+ * @param text as it was typed; without the punctuation at its ends unless it is {@link
+ *     Mode#VERBATIM}
  */
-public record Phrase(String text, boolean quoted) {
+public record Phrase(String text, Mode mode) {
 
-  /** In the form in which an index has it. */
-  public String folded() {
-    return FoldedText.of(text).text().strip();
+  /** How a phrase is compared. Width, case and the number of spaces never matter. */
+  public enum Mode {
+    /** From the start of a word or of a part of an identifier; ignores accents and kana type. */
+    WORD,
+    /** Whole words only; accents and kana type matter. */
+    QUOTED,
+    /** Pasted text: starts like a {@link #WORD}, but accents and kana type matter. */
+    VERBATIM
+  }
+
+  public Phrase(String text, boolean quoted) {
+    this(text, quoted ? Mode.QUOTED : Mode.WORD);
   }
 
   /** A text that phrases are looked for in, folded once. Not thread-safe. */
@@ -25,6 +34,7 @@ public record Phrase(String text, boolean quoted) {
     private final String original;
     private final FoldedText folded;
     private @Nullable FoldedText literal;
+    private @Nullable WordParts parts;
 
     public Said(String text) {
       this.original = text;
@@ -37,12 +47,20 @@ public record Phrase(String text, boolean quoted) {
       }
       return literal;
     }
+
+    private WordParts parts() {
+      if (parts == null) {
+        parts = new WordParts(original);
+      }
+      return parts;
+    }
   }
 
-  /** Where it stands in a text, from front to back. */
+  /** Returns its matches in a text, in ascending order. */
   public List<Span> in(Said said) {
-    FoldedText whole = quoted ? said.literal() : said.folded;
-    String wanted = quoted ? FoldedText.literally(text).text() : folded();
+    FoldedText whole = mode == Mode.WORD ? said.folded : said.literal();
+    String wanted =
+        (mode == Mode.WORD ? FoldedText.of(text) : FoldedText.literally(text)).text().strip();
     String there = whole.text();
     List<Span> spans = new ArrayList<>();
     if (wanted.isEmpty()) {
@@ -51,7 +69,11 @@ public record Phrase(String text, boolean quoted) {
     int at = there.indexOf(wanted);
     while (at >= 0) {
       int end = at + wanted.length();
-      boolean found = begins(there, at) && (!quoted || ends(there, end));
+      boolean found =
+          mode == Mode.QUOTED
+              ? !isInsideWord(there, at) && !isInsideWord(there, end)
+              : !isHyphen(there, at)
+                  && (!isInsideWord(there, at) || said.parts().startsAt(whole, at));
       if (found) {
         spans.add(whole.origin(at, end));
       }
@@ -60,16 +82,14 @@ public record Phrase(String text, boolean quoted) {
     return spans;
   }
 
-  /** A word is not looked for in the middle of another. */
-  private static boolean begins(String text, int at) {
-    return at == 0
-        || !Letters.isOfWord(text.codePointAt(at))
-        || !Letters.isOfWord(text.codePointBefore(at));
+  private static boolean isInsideWord(String text, int at) {
+    return at < text.length()
+        && Letters.isOfWord(text.codePointAt(at))
+        && Letters.followsWord(text, at);
   }
 
-  private static boolean ends(String text, int end) {
-    return end == text.length()
-        || !Letters.isOfWord(text.codePointBefore(end))
-        || !Letters.isOfWord(text.codePointAt(end));
+  /** The query {@code -mail} excludes {@code e-mail}; it is not a quotation from it. */
+  private static boolean isHyphen(String text, int at) {
+    return text.charAt(at) == '-' && Letters.followsWord(text, at);
   }
 }

@@ -1,21 +1,24 @@
 package io.kodama.search;
 
 import io.kodama.message.FoldedText;
+import io.kodama.search.Phrase.Mode;
 import io.kodama.search.SearchQuery.Condition;
 import io.kodama.search.SearchQuery.Filter;
 import io.kodama.search.SearchQuery.Kind;
+import io.kodama.search.VerbatimReadings.Part;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what people type. Everything means something: a filter that does not exist, or a day that
- * is none, is a word, and a quote that is not closed ends at the end. Repeated parts count once.
- * One use, one thread.
+ * Parses a search query. Every input is valid: an unknown filter or an invalid date is a word, and
+ * an unclosed quote ends at the end. Repeated parts count once. Single use, not thread-safe.
  */
 public final class QueryReader {
 
@@ -25,6 +28,7 @@ public final class QueryReader {
   private final Set<Phrase> phrases = new LinkedHashSet<>();
   private final Set<Phrase> without = new LinkedHashSet<>();
   private final Set<Filter> filters = new LinkedHashSet<>();
+  private final List<Part> parts = new ArrayList<>();
   private int at;
 
   private QueryReader(String text, ZoneId zone, Instant now) {
@@ -42,23 +46,35 @@ public final class QueryReader {
 
   private SearchQuery read() {
     while (skipBlanks()) {
+      int start = at;
       boolean wanted = !takeMinus();
       if (isQuote(text.charAt(at))) {
-        add(new Phrase(meant(quoted()), true), wanted);
+        add(start, new Phrase(meant(quoted()), Mode.QUOTED), wanted);
+        continue;
+      }
+      String word = word();
+      Filter filter = readFilter(word, wanted);
+      if (filter == null) {
+        add(start, new Phrase(meant(word), Mode.WORD), wanted);
       } else {
-        String word = word();
-        if (!readFilter(word, wanted)) {
-          add(new Phrase(meant(word), false), wanted);
-        }
+        filters.add(filter);
+        parts.add(new Part(start, at, filter, true));
       }
     }
-    return new SearchQuery(List.copyOf(phrases), List.copyOf(without), List.copyOf(filters));
+    return new SearchQuery(
+        List.copyOf(phrases),
+        List.copyOf(without),
+        List.copyOf(filters),
+        VerbatimReadings.of(text, parts));
   }
 
-  private void add(Phrase phrase, boolean wanted) {
-    if (!phrase.text().isEmpty()) {
+  private void add(int start, Phrase phrase, boolean wanted) {
+    if (!Pieces.of(phrase.text()).isEmpty()) {
       (wanted ? phrases : without).add(phrase);
     }
+    // A pasted text may end in the middle of a quoted word.
+    boolean isCutOff = phrase.mode() == Mode.QUOTED && !isQuote(text.charAt(at - 1));
+    parts.add(new Part(start, at, null, !wanted || isCutOff));
   }
 
   private boolean skipBlanks() {
@@ -68,12 +84,13 @@ public final class QueryReader {
     return at < text.length();
   }
 
-  /** A minus counts before something, not alone. */
+  /** A minus excludes what follows it, unless it stands alone or starts an option: --force. */
   private boolean takeMinus() {
     boolean is =
-        (text.charAt(at) == '-' || text.charAt(at) == '－')
+        isMinus(text.charAt(at))
             && at + 1 < text.length()
-            && !isBlank(text.charAt(at + 1));
+            && !isBlank(text.charAt(at + 1))
+            && !isMinus(text.charAt(at + 1));
     if (is) {
       at++;
     }
@@ -85,7 +102,9 @@ public final class QueryReader {
     while (at < text.length() && !isQuote(text.charAt(at))) {
       at++;
     }
-    return text.substring(start, Math.min(text.length(), at++));
+    String content = text.substring(start, at);
+    at = Math.min(text.length(), at + 1);
+    return content;
   }
 
   /** Up to the next blank, or to a quote that begins a phrase of its own. */
@@ -97,11 +116,11 @@ public final class QueryReader {
     return text.substring(start, at);
   }
 
-  /** Whether a word began a filter; its value is read too. */
-  private boolean readFilter(String word, boolean wanted) {
+  /** Reads the filter that a word starts, including a quoted value; null if it starts none. */
+  private @Nullable Filter readFilter(String word, boolean wanted) {
     int colon = colon(word);
     if (colon <= 0) {
-      return false;
+      return null;
     }
     int afterWord = at;
     String value = word.substring(colon + 1);
@@ -111,11 +130,10 @@ public final class QueryReader {
     String name = FoldedText.of(word.substring(0, colon)).text();
     Optional<Condition> condition =
         value.isBlank() ? Optional.empty() : condition(name, value.strip());
-    condition.ifPresent(found -> filters.add(new Filter(found, wanted)));
     if (condition.isEmpty()) {
       at = afterWord;
     }
-    return condition.isPresent();
+    return condition.map(found -> new Filter(found, wanted)).orElse(null);
   }
 
   private static int colon(String word) {
@@ -170,6 +188,10 @@ public final class QueryReader {
 
   private static boolean isBlank(char c) {
     return Character.isWhitespace(c) || Character.isSpaceChar(c) || Character.isISOControl(c);
+  }
+
+  private static boolean isMinus(char c) {
+    return c == '-' || c == '－';
   }
 
   private static boolean isQuote(char c) {

@@ -8,6 +8,7 @@ import io.kodama.search.SearchQuery.Kind;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -42,14 +43,27 @@ public interface SearchIndex extends AutoCloseable {
       @Nullable Instant start,
       @Nullable Instant end,
       Set<Kind> has,
-      Set<Kind> hasNot) {}
+      Set<Kind> hasNot) {
+
+    /** Returns whether a message passes the filters. Phrases are not checked. */
+    public boolean admits(Message message) {
+      Set<Kind> kinds = has.isEmpty() && hasNot.isEmpty() ? Set.of() : Kind.of(message);
+      return rooms.contains(message.roomId())
+          && (from == null || from.contains(message.userId()))
+          && !notFrom.contains(message.userId())
+          && (start == null || !message.timestamp().isBefore(start))
+          && (end == null || message.timestamp().isBefore(end))
+          && kinds.containsAll(has)
+          && Collections.disjoint(kinds, hasNot);
+    }
+  }
 
   /**
-   * The newest messages that may be meant, newest first.
+   * Returns the candidates for any of the selections, newest first.
    *
    * @param before only older ones
    */
-  List<Hit> newest(Selection selection, MessageId before, int limit) throws IOException;
+  List<Hit> newest(List<Selection> selections, MessageId before, int limit) throws IOException;
 
   /**
    * The best of the newest, best first: what stands as a word of its own, and what is rare, comes
@@ -58,7 +72,8 @@ public interface SearchIndex extends AutoCloseable {
    * @param upTo no newer ones, so that pages of one search go together
    * @param skip how many were on the pages before
    */
-  List<Hit> best(Selection selection, MessageId upTo, int skip, int limit) throws IOException;
+  List<Hit> best(List<Selection> selections, MessageId upTo, int skip, int limit)
+      throws IOException;
 
   /** Adds messages that it has not. */
   void add(Collection<Message> messages) throws IOException;

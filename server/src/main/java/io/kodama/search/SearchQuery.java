@@ -1,21 +1,35 @@
 package io.kodama.search;
 
+import io.kodama.message.Message;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * What somebody looks for. All of it must be true of a message.
+ * A parsed query. A message matches if it satisfies all phrases, exclusions and filters, or if it
+ * matches one of the verbatim readings.
  *
- * @param phrases what it says
- * @param without what it does not say
- * @param filters what else is true of it
+ * @param phrases what the message must contain
+ * @param without what it must not contain
+ * @param verbatim readings of the query as pasted text, in which {@code -}, quotes and {@code
+ *     name:} are ordinary characters
  */
-public record SearchQuery(List<Phrase> phrases, List<Phrase> without, List<Filter> filters) {
+public record SearchQuery(
+    List<Phrase> phrases, List<Phrase> without, List<Filter> filters, List<SearchQuery> verbatim) {
 
   public SearchQuery {
     phrases = List.copyOf(phrases);
     without = List.copyOf(without);
     filters = List.copyOf(filters);
+    verbatim = List.copyOf(verbatim);
+  }
+
+  /** Returns this query, followed by its verbatim readings. */
+  public List<SearchQuery> readings() {
+    return Stream.concat(Stream.of(this), verbatim.stream()).toList();
   }
 
   /** Whether there is nothing to look for. */
@@ -51,6 +65,23 @@ public record SearchQuery(List<Phrase> phrases, List<Phrase> without, List<Filte
   public enum Kind {
     FILE,
     IMAGE,
-    LINK
+    LINK;
+
+    private static final Pattern URL = Pattern.compile("(?i)\\bhttps?://[^\\s/]");
+
+    /** Returns what a message has. */
+    public static Set<Kind> of(Message message) {
+      Set<Kind> kinds = EnumSet.noneOf(Kind.class);
+      if (!message.files().isEmpty()) {
+        kinds.add(FILE);
+      }
+      if (message.files().stream().anyMatch(file -> file.contentType().startsWith("image/"))) {
+        kinds.add(IMAGE);
+      }
+      if (URL.matcher(message.content()).find()) {
+        kinds.add(LINK);
+      }
+      return kinds;
+    }
   }
 }

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.message.RoomId;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,8 +23,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Finding messages, with the rights of the moment. */
 class SearchIT {
 
-  private static final Duration SOON = Duration.ofSeconds(20);
-
   private final ApiFixture api = ApiFixture.shared();
   private final Person ann = api.person();
   private final Person bob = api.person();
@@ -39,7 +36,6 @@ class SearchIT {
     assertThat(reply.status()).as(reply.body()).isEqualTo(202);
     List<Long> seqs = new ArrayList<>();
     await()
-        .atMost(SOON)
         .until(
             () -> {
               for (JsonNode message :
@@ -70,9 +66,7 @@ class SearchIT {
   }
 
   private static void awaitFound(Person person, String query, String... texts) {
-    await()
-        .atMost(SOON)
-        .untilAsserted(() -> assertThat(found(person, query)).containsExactly(texts));
+    await().untilAsserted(() -> assertThat(found(person, query)).containsExactly(texts));
   }
 
   @Test
@@ -112,7 +106,7 @@ class SearchIT {
       say(i % 2 == 0 ? ann : bob, room, "walnut " + i + (i == 3 ? " https://example.com/" : ""));
     }
     say(ann, other, "walnut elsewhere");
-    await().atMost(SOON).until(() -> found(ann, "walnut").size() == 8);
+    await().until(() -> found(ann, "walnut").size() == 8);
     assertThat(found(ann, "walnut from:@" + bob.username())).hasSize(4);
     assertThat(found(ann, "walnut -from:" + bob.username())).hasSize(4);
     assertThat(found(ann, "walnut has:link")).hasSize(1);
@@ -130,6 +124,19 @@ class SearchIT {
       } while (!cursor.isEmpty());
       assertThat(all).as(sort).hasSize(8).doesNotHaveDuplicates();
     }
+  }
+
+  @Test
+  void shouldFindPastedTextAndPartsOfIdentifiers() {
+    say(ann, room, "run tar -xzf seeds.tgz");
+    say(ann, room, "v2.14.1 throws a NullPointerException");
+    awaitFound(bob, "2.14 PointerException", "v2.14.1 throws a NullPointerException");
+
+    JsonNode page = search(bob, "tar -xzf seeds.tgz from:" + ann.username()).json();
+    assertThat(page.path("messages").path(0).path("matches").toString()).isEqualTo("[[4,22]]");
+    assertThat(found(bob, "tar -xzf seeds.tgz from:" + bob.username())).isEmpty();
+    assertThat(found(api.person(), "tar -xzf seeds.tgz")).isEmpty();
+    await().until(() -> !search(bob, "tar").json().has("incomplete"));
   }
 
   /** Direct talks have the other person's name; groups without one, those of the others in them. */

@@ -3,34 +3,19 @@ package io.kodama.finding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kodama.message.Message;
 import io.kodama.message.MessageId;
-import io.kodama.message.Revision;
 import io.kodama.message.RoomId;
-import io.kodama.message.UserId;
 import io.kodama.search.Phrase;
 import io.kodama.search.SearchIndex;
 import io.kodama.search.SearchIndex.Hit;
 import io.kodama.search.SearchIndex.Selection;
 import io.kodama.search.lucene.LuceneShelf;
-import io.kodama.store.MessagePlace;
-import io.kodama.store.RoomHead;
-import io.kodama.store.SearchStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,106 +23,10 @@ class IndexerTest {
 
   private static final RoomId ROOM = new RoomId(5);
   private static final RoomId OTHER = new RoomId(6);
-  private static final UserId ANN = new UserId(7);
+  private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir private Path folder;
-  private final Messages store = new Messages();
-
-  /** A store that holds what a test says. */
-  private static final class Messages implements SearchStore {
-    private final Map<RoomId, TreeMap<Long, Message>> rooms = new HashMap<>();
-    private final Map<RoomId, Long> revs = new HashMap<>();
-
-    synchronized void say(RoomId room, String text) {
-      TreeMap<Long, Message> there = rooms.computeIfAbsent(room, _ -> new TreeMap<>());
-      long seq = there.isEmpty() ? 1 : there.lastKey() + 1;
-      there.put(
-          seq,
-          new Message(
-              room,
-              seq,
-              new MessageId(room.value() * 1000 + seq),
-              ANN,
-              UUID.randomUUID(),
-              "text",
-              text,
-              Instant.EPOCH));
-    }
-
-    NavigableMap<Long, Message> room(RoomId room) {
-      return Objects.requireNonNull(rooms.get(room));
-    }
-
-    private Message at(RoomId room, long seq) {
-      return Objects.requireNonNull(room(room).get(seq));
-    }
-
-    void edit(RoomId room, long seq, String text) {
-      Message message = at(room, seq).edited(text, List.of(), Instant.EPOCH);
-      room(room).put(seq, message.withRev(revs.merge(room, 1L, Long::sum)));
-    }
-
-    void delete(RoomId room, long seq) {
-      Message message = at(room, seq).deleted();
-      room(room).put(seq, message.withRev(revs.merge(room, 1L, Long::sum)));
-    }
-
-    @Override
-    public long edition() {
-      return 0;
-    }
-
-    @Override
-    public void renewIndexes() {}
-
-    @Override
-    public synchronized Moved moved(@Nullable String mark) {
-      Map<RoomId, RoomHead> heads = new HashMap<>();
-      rooms.forEach(
-          (room, there) ->
-              heads.put(room, new RoomHead(there.lastKey(), revs.getOrDefault(room, 0L))));
-      return new Moved(heads, "1");
-    }
-
-    @Override
-    public synchronized List<Message> messages(Collection<Range> ranges) {
-      List<Message> found = new ArrayList<>();
-      for (Range range : ranges) {
-        found.addAll(
-            room(range.roomId()).subMap(range.after(), false, range.upTo(), true).values());
-      }
-      return found;
-    }
-
-    @Override
-    public List<Message> changed(Collection<Range> ranges) {
-      List<Message> found = new ArrayList<>();
-      for (Range range : ranges) {
-        for (Message message : room(range.roomId()).values()) {
-          Revision revision = message.revision();
-          if (revision.rev() > range.after() && revision.rev() <= range.upTo()) {
-            found.add(message);
-          }
-        }
-      }
-      return found;
-    }
-
-    @Override
-    public List<Place> rooms(UserId user, boolean isCompanyNamed) {
-      return List.of();
-    }
-
-    @Override
-    public Set<UserId> called(String name) {
-      return Set.of();
-    }
-
-    @Override
-    public List<Message> visible(UserId reader, List<MessagePlace> places) {
-      return List.of();
-    }
-  }
+  private final MemorySearchStore store = new MemorySearchStore();
 
   private static List<Long> found(SearchIndex index, String word) throws IOException {
     Selection selection =
@@ -151,15 +40,21 @@ class IndexerTest {
             null,
             Set.of(),
             Set.of());
-    return index.newest(selection, new MessageId(Long.MAX_VALUE), 20).stream()
+    return index.newest(List.of(selection), new MessageId(Long.MAX_VALUE), 20).stream()
         .map(Hit::messageId)
         .map(MessageId::value)
         .toList();
   }
 
+  /** Returns a pace whose pauses take no real time. */
+  private static Pace pace(double load) {
+    AtomicLong nanos = new AtomicLong();
+    return new Pace(() -> load, nanos::get, nanos::addAndGet);
+  }
+
   private void with(Work work) throws IOException {
     try (SearchIndex index = new LuceneShelf(folder).open(0);
-        Indexer indexer = new Indexer(store, index, new Pace(() -> 0))) {
+        Indexer indexer = new Indexer(store, index, pace(0), SEARCH_TIMEOUT)) {
       indexer.work();
       work.on(index);
     }
@@ -221,15 +116,15 @@ class IndexerTest {
   @Test
   void shouldCatchUpForWhoeverSearches() throws IOException {
     int many = 2_000;
+    Pace pace = pace(0.9);
     for (int i = 1; i <= many; i++) {
       store.say(ROOM, "fig ".repeat(100) + i);
     }
     try (SearchIndex index = new LuceneShelf(folder).open(0);
-        Indexer indexer = new Indexer(store, index, new Pace(() -> 0.9))) {
+        Indexer indexer = new Indexer(store, index, pace, SEARCH_TIMEOUT)) {
       indexer.start();
-      await().until(() -> index.messages() == many);
+      await().until(() -> index.messages() == many && pace.isBusy());
       store.say(OTHER, "plum");
-      await().pollDelay(Duration.ofMillis(200)).until(() -> true); // sees that others are busy
 
       indexer.searched();
 

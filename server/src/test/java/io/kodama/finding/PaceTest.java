@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class PaceTest {
@@ -11,17 +12,18 @@ class PaceTest {
   private static final long WORK = Duration.ofMillis(10).toNanos();
 
   private final AtomicBoolean wanted = new AtomicBoolean();
+  private final AtomicLong nanos = new AtomicLong();
 
   /** How long somebody rests who has worked for ten milliseconds, in milliseconds. */
   private double rest(Pace pace) {
-    long began = System.nanoTime();
+    long began = nanos.get();
     pace.rest(WORK, wanted::get);
-    return (System.nanoTime() - began) / 1e6;
+    return (nanos.get() - began) / 1e6;
   }
 
   @Test
   void shouldWorkOnWhereOthersLeaveRoom() {
-    Pace pace = new Pace(() -> 0.3);
+    Pace pace = new Pace(() -> 0.3, nanos::get, nanos::addAndGet);
     rest(pace); // looks at the others
 
     assertThat(rest(pace)).isLessThan(50);
@@ -29,7 +31,7 @@ class PaceTest {
 
   @Test
   void shouldHardlyWorkWhileOthersNeedTheMachine() {
-    Pace pace = new Pace(() -> 0.9);
+    Pace pace = new Pace(() -> 0.9, nanos::get, nanos::addAndGet);
     rest(pace);
 
     assertThat(rest(pace)).isGreaterThan(900);

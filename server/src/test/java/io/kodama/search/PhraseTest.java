@@ -31,7 +31,15 @@ class PhraseTest {
     "👍, ok 👍🏽, 3-4",
     "ガ, カ\u3099ス, 0-2",
     "2026, 12026 2026年, 6-10",
-    "株式会社, ㍿春, 0-1"
+    "株式会社, ㍿春, 0-1",
+    "2.14, 🌱 v2.14.1 and 12.14, 3-7",
+    "pointer, ＮｕｌｌＰｏｉｎｔｅｒ, 4-11",
+    "Größe, maßGröße, 3-8",
+    "server, HTTPServer observer, 4-10",
+    "erver, HTTPServer, ''",
+    "234, INV1234, ''",
+    "9c2, commit a3f9c2e, ''",
+    "Xk, aB3Xk9Qz7Lm2, ''"
   })
   void shouldFindWhatPeopleMean(String wanted, String text, String places) {
     assertThat(in(new Phrase(wanted, false), text)).isEqualTo(places);
@@ -43,7 +51,8 @@ class PhraseTest {
     "カナ, かなカナｶﾅ, 2-4 4-6",
     "cat, cats cat, 5-8",
     "hello world, HELLO   world, 0-13",
-    "京都, 東京都, 1-3"
+    "京都, 東京都, 1-3",
+    "script, JavaScript script, 11-17"
   })
   void shouldTakeQuotesAsTheyStand(String wanted, String text, String places) {
     assertThat(in(new Phrase(wanted, true), text)).isEqualTo(places);

@@ -135,8 +135,9 @@ class SearchQueryFuzzTest {
             null,
             Set.of(),
             Set.of());
-    List<Hit> hits = index.newest(selection, NEWEST, MESSAGES);
-    assertThat(index.best(selection, new MessageId(MESSAGES), 0, MESSAGES)).hasSameElementsAs(hits);
+    List<Hit> hits = index.newest(List.of(selection), NEWEST, MESSAGES);
+    assertThat(index.best(List.of(selection), new MessageId(MESSAGES), 0, MESSAGES))
+        .hasSameElementsAs(hits);
     return hits;
   }
 

@@ -1,14 +1,12 @@
 package io.kodama.search.lucene;
 
 import io.kodama.message.Attachment;
-import io.kodama.message.FoldedText;
 import io.kodama.message.Message;
 import io.kodama.search.Pieces;
 import io.kodama.search.Pieces.Piece;
 import io.kodama.search.SearchQuery.Kind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.Field;
 import org.apache.lucene.document.FieldType;
@@ -30,8 +28,6 @@ final class Documents {
   static final String TIME = "time";
   static final String HAS = "has";
   static final String TEXT = "text";
-
-  private static final Pattern LINK = Pattern.compile("(?i)\\bhttps?://[^\\s/]");
 
   private static final FieldType WORDS = new FieldType();
 
@@ -57,30 +53,17 @@ final class Documents {
     document.add(new NumericDocValuesField(SEQ, message.seq()));
     document.add(new StringField(USER, message.userId().toString(), Field.Store.NO));
     document.add(new LongField(TIME, message.timestamp().toEpochMilli(), Field.Store.NO));
-    kinds(message).forEach(kind -> document.add(new StringField(HAS, kind.name(), Field.Store.NO)));
+    Kind.of(message)
+        .forEach(kind -> document.add(new StringField(HAS, kind.name(), Field.Store.NO)));
     document.add(new Field(TEXT, feed.with(Tokens.of(pieces(message))), WORDS));
     return document;
   }
 
-  private static List<Kind> kinds(Message message) {
-    List<Kind> kinds = new ArrayList<>();
-    if (!message.files().isEmpty()) {
-      kinds.add(Kind.FILE);
-    }
-    if (message.files().stream().anyMatch(file -> file.contentType().startsWith("image/"))) {
-      kinds.add(Kind.IMAGE);
-    }
-    if (LINK.matcher(message.content()).find()) {
-      kinds.add(Kind.LINK);
-    }
-    return kinds;
-  }
-
   private static List<Piece> pieces(Message message) {
-    List<Piece> pieces = new ArrayList<>(Pieces.of(FoldedText.of(message.content()).text()));
+    List<Piece> pieces = new ArrayList<>(Pieces.of(message.content()));
     if (!message.messageType().equals(Message.FILE_TYPE)) { // there the names are the text
       for (Attachment file : message.files()) {
-        pieces.addAll(Pieces.of(FoldedText.of(file.name()).text()));
+        pieces.addAll(Pieces.of(file.name()));
       }
     }
     return pieces;

@@ -88,10 +88,11 @@ final class LuceneIndex implements SearchIndex {
   }
 
   @Override
-  public List<Hit> newest(Selection selection, MessageId before, int limit) throws IOException {
+  public List<Hit> newest(List<Selection> selections, MessageId before, int limit)
+      throws IOException {
     IndexSearcher searcher = acquire();
     try {
-      return hits(searcher, newest(searcher, Selections.of(selection), before.value(), limit));
+      return hits(searcher, newest(searcher, Selections.of(selections), before.value(), limit));
     } finally {
       searchers.release(searcher);
     }
@@ -104,14 +105,14 @@ final class LuceneIndex implements SearchIndex {
   }
 
   @Override
-  public List<Hit> best(Selection selection, MessageId upTo, int skip, int limit)
+  public List<Hit> best(List<Selection> selections, MessageId upTo, int skip, int limit)
       throws IOException {
     if (skip >= CONSIDERED) {
       return List.of();
     }
     IndexSearcher searcher = acquire();
     try {
-      Query query = Selections.of(selection);
+      Query query = Selections.of(selections);
       ScoreDoc[] newest = newest(searcher, query, upTo.value() + 1, CONSIDERED);
       if (newest.length == 0) {
         return List.of();
@@ -120,8 +121,7 @@ final class LuceneIndex implements SearchIndex {
       BooleanQuery.Builder ranked = new BooleanQuery.Builder();
       ranked.add(query, Occur.FILTER);
       ranked.add(LongField.newRangeQuery(Documents.ID, oldest, upTo.value()), Occur.FILTER);
-      Rank.of(selection.phrases(), oldest, upTo.value())
-          .forEach(each -> ranked.add(each, Occur.SHOULD));
+      Rank.of(selections, oldest, upTo.value()).forEach(each -> ranked.add(each, Occur.SHOULD));
       ScoreDoc[] best =
           searcher.search(
                   ranked.build(), new TopScoreDocCollectorManager(skip + limit, CONSIDERED + 1))

@@ -24,8 +24,10 @@ public final class LuceneShelf implements IndexShelf {
     ADVICE.setLevel(Level.SEVERE);
   }
 
-  /** Another form of index begins anew; this one stays, for a server that goes back. */
-  private static final String FORM = "lucene-1-";
+  private static final String FORM = "lucene-2-";
+
+  /** Has no tokens for the parts of identifiers and for operators; otherwise the same. */
+  private static final String PREVIOUS_FORM = "lucene-1-";
 
   private final Path home;
 
@@ -35,18 +37,24 @@ public final class LuceneShelf implements IndexShelf {
 
   @Override
   public List<Long> editions() throws IOException {
-    List<Long> editions = new ArrayList<>();
     Files.createDirectories(home);
-    try (DirectoryStream<Path> folders = Files.newDirectoryStream(home, FORM + "*")) {
+    List<Long> editions = new ArrayList<>(numbers(FORM));
+    numbers(PREVIOUS_FORM).forEach(number -> editions.add(Long.MIN_VALUE + number));
+    editions.sort(null);
+    return editions;
+  }
+
+  private List<Long> numbers(String form) throws IOException {
+    List<Long> numbers = new ArrayList<>();
+    try (DirectoryStream<Path> folders = Files.newDirectoryStream(home, form + "*")) {
       for (Path folder : folders) {
-        String number = folder.getFileName().toString().substring(FORM.length());
+        String number = folder.getFileName().toString().substring(form.length());
         if (number.matches("\\d{1,18}")) {
-          editions.add(Long.valueOf(number));
+          numbers.add(Long.valueOf(number));
         }
       }
     }
-    editions.sort(null);
-    return editions;
+    return numbers;
   }
 
   @Override
@@ -66,6 +74,6 @@ public final class LuceneShelf implements IndexShelf {
   }
 
   private Path folder(long edition) {
-    return home.resolve(FORM + edition);
+    return home.resolve(edition < 0 ? PREVIOUS_FORM + (edition - Long.MIN_VALUE) : FORM + edition);
   }
 }

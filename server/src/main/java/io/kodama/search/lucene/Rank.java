@@ -1,8 +1,10 @@
 package io.kodama.search.lucene;
 
 import io.kodama.search.Phrase;
+import io.kodama.search.Phrase.Mode;
 import io.kodama.search.Pieces;
 import io.kodama.search.Pieces.Piece;
+import io.kodama.search.SearchIndex.Selection;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.lucene.document.LongField;
@@ -21,17 +23,28 @@ final class Rank {
   private static final float BY_AGE = 0.5f;
   private static final float WHOLE_WORD = 1.5f;
 
+  /** A message that contains the query as typed ranks above all others. */
+  private static final float VERBATIM = 1_000;
+
   private Rank() {}
 
   /**
    * @param oldest id that is looked at
    * @param newest id that is looked at
    */
-  static List<Query> of(List<Phrase> phrases, long oldest, long newest) {
+  static List<Query> of(List<Selection> selections, long oldest, long newest) {
     List<Query> queries = new ArrayList<>();
+    List<Phrase> phrases =
+        selections.stream().flatMap(each -> each.phrases().stream()).distinct().toList();
     for (Phrase phrase : phrases) {
+      if (phrase.mode() == Mode.VERBATIM) {
+        Selections.said(phrase).stream()
+            .limit(1)
+            .forEach(query -> queries.add(new BoostQuery(new ConstantScoreQuery(query), VERBATIM)));
+        continue;
+      }
       queries.addAll(Selections.said(phrase));
-      List<Piece> pieces = Pieces.of(phrase.folded());
+      List<Piece> pieces = Pieces.of(phrase.text());
       if (!pieces.isEmpty()) {
         Piece last = pieces.getLast();
         String word = last.isClose() ? Tokens.together(last.text()) : Tokens.word(last.text());

@@ -3,6 +3,7 @@ package io.kodama.search.lucene;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.search.Phrase;
+import io.kodama.search.Phrase.Mode;
 import io.kodama.search.Pieces;
 import io.kodama.search.Pieces.Piece;
 import io.kodama.search.SearchIndex.Selection;
@@ -32,9 +33,23 @@ final class Selections {
   /** In so many rooms it is quicker to look at each message's room. */
   private static final int FEW_ROOMS = 50;
 
+  /** So many pieces of a phrase narrow the search; the caller checks the whole phrase. */
+  private static final int MAX_PIECES = 32;
+
   private Selections() {}
 
-  static Query of(Selection selection) {
+  /** Matches the candidates for any of the selections. */
+  static Query of(List<Selection> selections) {
+    return either(selections.stream().map(Selections::all).toList());
+  }
+
+  private static Query either(List<Query> queries) {
+    BooleanQuery.Builder any = new BooleanQuery.Builder();
+    queries.forEach(query -> any.add(query, Occur.SHOULD));
+    return queries.size() == 1 ? queries.getFirst() : any.build();
+  }
+
+  private static Query all(Selection selection) {
     BooleanQuery.Builder all = new BooleanQuery.Builder();
     all.add(MatchAllDocsQuery.INSTANCE, Occur.FILTER);
     for (Phrase phrase : selection.phrases()) {
@@ -42,7 +57,7 @@ final class Selections {
     }
     for (Phrase phrase : selection.without()) {
       // Of one word the index knows for certain; about all else the text itself decides.
-      if (!phrase.quoted() && Pieces.of(phrase.folded()).size() == 1) {
+      if (phrase.mode() == Mode.WORD && Pieces.of(phrase.text()).size() == 1) {
         said(phrase).forEach(query -> all.add(query, Occur.MUST_NOT));
       }
     }
@@ -85,32 +100,54 @@ final class Selections {
 
   /** What the words and letters of a phrase are in the index; each of them must be there. */
   static List<Query> said(Phrase phrase) {
-    List<Piece> pieces = Pieces.of(phrase.folded());
-    List<Query> queries = new ArrayList<>();
-    boolean endsInWord = !pieces.isEmpty() && !pieces.getLast().isClose() && !phrase.quoted();
-    List<Piece> whole = endsInWord ? pieces.subList(0, pieces.size() - 1) : pieces;
-    if (!whole.isEmpty()) {
-      queries.add(inOrder(whole));
+    List<Piece> pieces = Pieces.of(phrase.text()).stream().limit(MAX_PIECES).toList();
+    if (pieces.isEmpty()) {
+      return List.of();
     }
-    if (endsInWord) {
-      queries.add(beginning(Tokens.word(pieces.getLast().text())));
+    Piece last = pieces.getLast();
+    boolean isQuoted = phrase.mode() == Mode.QUOTED;
+    boolean endsInPrefix = !last.isClose() && !isQuoted;
+    boolean isLongPrefix = endsInPrefix && !beginning(last.text()).equals(last.text());
+    List<Query> queries = new ArrayList<>();
+    if (pieces.size() > 1 || !isLongPrefix || phrase.mode() == Mode.VERBATIM) {
+      Query fromWord = inOrder(pieces, phrase.mode(), false);
+      queries.add(
+          isQuoted || pieces.getFirst().isClose()
+              ? fromWord
+              : either(List.of(fromWord, inOrder(pieces, phrase.mode(), true))));
+    }
+    if (isLongPrefix) {
+      Term prefix = new Term(Documents.TEXT, Tokens.word(last.text()));
+      queries.add(new ConstantScoreQuery(new PrefixQuery(prefix)));
     }
     return queries;
   }
 
-  private static Query beginning(String word) {
-    return word.codePointCount(0, word.length()) <= Tokens.BEGINNING
-        ? new TermQuery(new Term(Documents.TEXT, Tokens.beginning(word)))
-        : new ConstantScoreQuery(new PrefixQuery(new Term(Documents.TEXT, word)));
+  private static String beginning(String word) {
+    int letters = Math.min(Tokens.BEGINNING, word.codePointCount(0, word.length()));
+    return word.substring(0, word.offsetByCodePoints(0, letters));
   }
 
-  /** Pairs of letters are rarer than letters; so only a letter that has no next stands alone. */
-  private static Query inOrder(List<Piece> pieces) {
+  /**
+   * Matches the pieces at consecutive positions. Runs are matched by pairs of letters, which are
+   * rarer than single letters.
+   *
+   * @param startsInWord whether the first piece is matched from a later part of an identifier
+   */
+  private static Query inOrder(List<Piece> pieces, Mode mode, boolean startsInWord) {
     PhraseQuery.Builder phrase = new PhraseQuery.Builder();
     int place = 0;
-    for (Piece piece : pieces) {
+    for (int index = 0; index < pieces.size(); index++) {
+      Piece piece = pieces.get(index);
+      if (mode == Mode.VERBATIM && piece.followsOperator()) {
+        phrase.add(new Term(Documents.TEXT, Tokens.OPERATOR), place);
+      }
       if (!piece.isClose()) {
-        phrase.add(new Term(Documents.TEXT, Tokens.word(piece.text())), place++);
+        boolean isPrefix = index == pieces.size() - 1 && mode != Mode.QUOTED;
+        String token =
+            isPrefix ? Tokens.beginning(beginning(piece.text())) : Tokens.word(piece.text());
+        boolean isPart = index == 0 && startsInWord;
+        phrase.add(new Term(Documents.TEXT, isPart ? Tokens.part(token) : token), place++);
         continue;
       }
       String run = piece.text();

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * What stands in the index for a piece of text. A word stands as it is, and by its first letters,
  * as people look for it while they type. Letters without blanks between words stand alone and in
- * pairs.
+ * pairs. An identifier is also stored from each of its parts on, at the position of the word.
  */
 final class Tokens {
 
@@ -24,6 +24,15 @@ final class Tokens {
   /** Goes before kanji that stand together, and are a word more often than not. */
   private static final char TOGETHER = '\u0002';
 
+  /**
+   * Marks the position of a piece that follows an operator. Without it, every "new york" would be a
+   * candidate for the verbatim reading of {@code new -york}.
+   */
+  static final String OPERATOR = "\u0003";
+
+  /** Ends each token of an identifier's part, so that prefix queries still match the token. */
+  private static final char PART = '\u0004';
+
   private static final int MOST_TOGETHER = 8;
 
   /**
@@ -36,21 +45,38 @@ final class Tokens {
   static List<Token> of(List<Piece> pieces) {
     List<Token> tokens = new ArrayList<>();
     for (Piece piece : pieces) {
+      int first = tokens.size();
       if (piece.isClose()) {
         addClose(tokens, piece.text());
       } else {
-        addWord(tokens, word(piece.text()));
+        addWord(tokens, piece);
+      }
+      if (piece.followsOperator()) {
+        tokens.add(first + 1, new Token(OPERATOR, 0));
       }
     }
     return tokens;
   }
 
-  private static void addWord(List<Token> tokens, String word) {
+  private static void addWord(List<Token> tokens, Piece piece) {
+    String text = piece.text();
+    String word = word(text);
     tokens.add(new Token(word, 1));
+    beginnings(word).forEach(beginning -> tokens.add(new Token(beginning, 0)));
+    for (int start : piece.parts()) {
+      String rest = word(text.substring(start, Math.min(text.length(), start + 2 * LONGEST)));
+      tokens.add(new Token(part(rest), 0));
+      beginnings(rest).forEach(beginning -> tokens.add(new Token(part(beginning), 0)));
+    }
+  }
+
+  private static List<String> beginnings(String word) {
+    List<String> beginnings = new ArrayList<>(BEGINNING);
     int letters = word.codePointCount(0, word.length());
     for (int i = 1; i <= Math.min(BEGINNING, letters); i++) {
-      tokens.add(new Token(beginning(word.substring(0, word.offsetByCodePoints(0, i))), 0));
+      beginnings.add(beginning(word.substring(0, word.offsetByCodePoints(0, i))));
     }
+    return beginnings;
   }
 
   private static void addClose(List<Token> tokens, String run) {
@@ -86,6 +112,10 @@ final class Tokens {
 
   static String together(String kanji) {
     return TOGETHER + kanji;
+  }
+
+  static String part(String token) {
+    return token + PART;
   }
 
   static String beginning(String letters) {
