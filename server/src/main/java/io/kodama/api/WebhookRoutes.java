@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.auth.Webhooks;
 import io.kodama.intake.Submission;
 import io.kodama.message.Button;
-import io.kodama.message.MessageText;
 import io.kodama.message.Placement;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
@@ -23,8 +22,6 @@ import io.kodama.store.RoomStore;
 import io.kodama.store.WebhookStore;
 import io.kodama.store.WebhookStore.Webhook;
 import io.vertx.core.buffer.Buffer;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -37,11 +34,6 @@ import org.jspecify.annotations.Nullable;
  * writes there writes here once its address is changed.
  */
 final class WebhookRoutes {
-
-  private static final String FORM = "payload=";
-
-  /** Longer ones end with an ellipsis. */
-  private static final int MOST_PARTS = 10;
 
   private final Webhooks webhooks;
   private final RoomStore rooms;
@@ -169,24 +161,22 @@ final class WebhookRoutes {
     Webhook webhook =
         webhooks.find(call.path().getOrDefault("secret", "")).orElseThrow(WebhookRoutes::absent);
     byte[] body = call.body().getBytes();
-    JsonNode payload = payload(body);
-    List<String> texts = MessageText.parts(SlackText.of(payload, new Spoken()));
+    JsonNode payload = WebhookPayload.read(body);
+    List<String> texts = WebhookTexts.split(SlackText.of(payload, new Spoken()));
     if (texts.isEmpty()) {
       throw Problem.invalid("no_text");
     }
-    int count = Math.min(texts.size(), MOST_PARTS);
-    UserId writer = writers.resolve(webhook, name(webhook, payload), texts.subList(0, count));
+    int count = texts.size();
+    UserId writer = writers.resolve(webhook, name(webhook, payload), texts);
     List<UUID> clientIds = parts.clientIds(webhook.roomId(), writer, body, count);
     for (int part = 0; part < count; part++) {
       boolean isLast = part == count - 1;
-      String text = texts.get(part);
-      boolean isCut = isLast && texts.size() > count;
       sending.send(
           new Submission(
               webhook.roomId(),
               clientIds.get(part),
               null,
-              isCut ? text.substring(0, text.offsetByCodePoints(text.length(), -1)) + "…" : text,
+              texts.get(part),
               Placement.PLAIN,
               List.of(),
               isLast && webhook.program() != null ? buttons(payload) : List.of()),
@@ -217,19 +207,6 @@ final class WebhookRoutes {
       case "danger" -> Button.Style.DANGER;
       default -> null;
     };
-  }
-
-  private static JsonNode payload(byte[] body) {
-    String text = new String(body, StandardCharsets.UTF_8).strip();
-    if (!text.startsWith(FORM)) {
-      return Json.read(body, JsonNode.class);
-    }
-    try {
-      String json = URLDecoder.decode(text.substring(FORM.length()), StandardCharsets.UTF_8);
-      return Json.read(json.getBytes(StandardCharsets.UTF_8), JsonNode.class);
-    } catch (IllegalArgumentException e) {
-      throw Problem.invalid("the body is no form");
-    }
   }
 
   /** As the program calls itself, with its emoji before it. */

@@ -2,6 +2,7 @@ package io.kodama.message;
 
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,17 +39,19 @@ public final class Mentions {
   /**
    * The places of a text. Before {@code @} stands no ASCII letter or digit, as in an e-mail
    * address, and a name does not end within a run of ASCII letters, digits and {@code _}; other
-   * scripts, which have no spaces, may stand right before and after.
+   * scripts, which have no spaces, may stand right before and after. {@linkplain TextSpans Code and
+   * addresses} contain no mentions.
    */
   public static List<Place> in(String text) {
     if (text.indexOf('@') < 0 && text.indexOf('＠') < 0) {
       return List.of();
     }
     List<Place> places = new ArrayList<>();
+    BitSet literal = TextSpans.offsets(TextSpans.in(text));
     int codePoints = 0;
     for (int at = 0; at < text.length(); at++) {
       char c = text.charAt(at);
-      if (narrow(c) == '@' && (at == 0 || !isLetterOrDigit(narrow(text.charAt(at - 1))))) {
+      if (narrow(c) == '@' && mayStartAt(text, at) && !literal.get(at)) {
         List<Name> names = namesAt(text, at + 1, codePoints + 1);
         if (!names.isEmpty()) {
           places.add(new Place(codePoints, names));
@@ -79,19 +82,27 @@ public final class Mentions {
   }
 
   /**
-   * Whether a text may name {@linkplain #ALL everybody}; a quick look, for who has no time to read
-   * it well.
+   * Returns whether a text contains {@code @all} as a mention. A member with a longer name, such as
+   * {@code all.hands}, may still take precedence.
    */
   public static boolean mayNameAll(String text) {
     if (text.indexOf('@') < 0 && text.indexOf('＠') < 0) {
       return false;
     }
+    BitSet literal = null;
     for (int at = 0; at + ALL.length() < text.length(); at++) {
-      if (narrow(text.charAt(at)) == '@' && isAllAt(text, at + 1)) {
-        return true;
+      if (narrow(text.charAt(at)) == '@' && mayStartAt(text, at) && isAllAt(text, at + 1)) {
+        literal = literal == null ? TextSpans.offsets(TextSpans.in(text)) : literal;
+        if (!literal.get(at)) {
+          return true;
+        }
       }
     }
     return false;
+  }
+
+  private static boolean mayStartAt(String text, int at) {
+    return at == 0 || !isLetterOrDigit(narrow(text.charAt(at - 1)));
   }
 
   private static boolean isAllAt(String text, int start) {

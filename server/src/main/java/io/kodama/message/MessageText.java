@@ -1,7 +1,5 @@
 package io.kodama.message;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -56,25 +54,6 @@ public final class MessageText {
     }
     boolean fits = isText(type) ? codePoints <= MAX_CODE_POINTS : bytes <= MAX_OTHER_BYTES;
     return fits ? Check.OK : Check.TOO_LONG;
-  }
-
-  /**
-   * A text in as many messages as it needs: put together they are the text, but for parts in which
-   * there is nothing to see.
-   */
-  public static List<String> parts(String text) {
-    List<String> parts = new ArrayList<>();
-    int from = 0;
-    for (int left = text.codePointCount(0, text.length()); left > 0; left -= MAX_CODE_POINTS) {
-      int to =
-          left <= MAX_CODE_POINTS ? text.length() : text.offsetByCodePoints(from, MAX_CODE_POINTS);
-      String part = text.substring(from, to);
-      if (!VisibleText.isBlank(part)) {
-        parts.add(part);
-      }
-      from = to;
-    }
-    return parts;
   }
 
   /**

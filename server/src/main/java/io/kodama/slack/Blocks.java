@@ -1,6 +1,7 @@
 package io.kodama.slack;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.message.Shortcodes;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,7 +65,7 @@ final class Blocks {
   private String convert(JsonNode block) {
     return switch (block.path("type").asText()) {
       case "rich_text" -> RichText.toMarkdown(block, names);
-      case "markdown" -> Mrkdwn.emojiOutsideCode(block.path("text").asText(""), names);
+      case "markdown" -> Shortcodes.replace(block.path("text").asText(""), names::emoji);
       case "header" -> Attached.bold(text(block.path("text")));
       case "section" ->
           lines(
@@ -111,13 +112,15 @@ final class Blocks {
   /** Converts a text object or a bare string. Icons, which have no text, convert to nothing. */
   private String text(JsonNode text) {
     if (text.isTextual()) {
-      return Mrkdwn.emoji(text.textValue(), names::emoji);
+      return Shortcodes.replace(text.textValue(), names::emoji);
     }
     String words = text.path("text").asText("");
     return switch (text.path("type").asText()) {
       case "plain_text" -> {
         String literal = RichText.literal(words);
-        yield text.path("emoji").asBoolean(true) ? Mrkdwn.emoji(literal, names::emoji) : literal;
+        yield text.path("emoji").asBoolean(true)
+            ? Shortcodes.replace(literal, names::emoji)
+            : literal;
       }
       case "raw_text" -> RichText.literal(words);
       case "raw_number" -> words.isEmpty() ? text.path("value").asText("") : words;

@@ -1,27 +1,44 @@
 package io.kodama.slack;
 
+import io.kodama.message.Shortcodes;
+import io.kodama.message.TextSpans;
+import io.kodama.message.TextSpans.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Slack's own marks in a text: one asterisk for bold, one tilde for struck, addresses and names
- * between angle brackets, and the three signs that are escaped. What stands in code stays as it is.
+ * Converts Slack's mrkdwn: one asterisk for bold, one tilde for strikethrough, links and mentions
+ * in angle brackets, and three escaped characters. In {@linkplain TextSpans code and addresses}
+ * only the escapes and links are resolved, which Slack also writes there.
  */
 final class Mrkdwn {
 
-  /** Code, and what stands between angle brackets. */
-  private static final Pattern PIECE =
-      Pattern.compile(
-          "```(?<block>.*?)```|`(?<code>[^`\n]+)`|<(?<token>[^<>\n]*)>", Pattern.DOTALL);
+  private static final String URL = "(?:[a-z][a-z0-9+.-]{0,31}://|(?:mailto|tel|sms|sip):)";
 
-  private static final Pattern TOKEN = Pattern.compile("<[^<>\n]*+>");
-  private static final Pattern LINK_IN_CODE = Pattern.compile("<([^<>|\n]++)(?:\\|[^<>\n]*+)?>");
+  /**
+   * A mention, a command or a link. Other angle brackets are text that the sender did not escape,
+   * as in {@code List<String>}.
+   */
+  private static final Pattern TOKEN =
+      Pattern.compile(
+          ("<(?:%s[^<>\n]*+|(?:[@#][^\\s<>|]++|!(?:here|channel|everyone|group)"
+                  + "|!(?:subteam|date)\\^[^<>|\n]++|(?:!\\w++|(?:www\\.|/)[^\\s<>|]*+)?(?=\\|))"
+                  + "(?:\\|[^<>\n]*+)?)>")
+              .formatted(URL),
+          Pattern.CASE_INSENSITIVE);
+
+  /** A code block, which in Slack can start and end anywhere in a line, or a token. */
+  private static final Pattern PIECE =
+      Pattern.compile("```.*?```|" + TOKEN.pattern(), Pattern.DOTALL | Pattern.CASE_INSENSITIVE);
+
+  private static final Pattern LINK_IN_CODE =
+      Pattern.compile("<(" + URL + "[^\\s<>|]*+)(?:\\|([^<>\n]*+))?>", Pattern.CASE_INSENSITIVE);
   private static final Pattern OUTER_LINE_BREAK = Pattern.compile("^\n|\n$");
   private static final String GROUP = "subteam^";
 
@@ -30,13 +47,12 @@ final class Mrkdwn {
   private static final String AFTER = "(?![\\p{L}\\p{N}%1$s])";
   private static final Pattern BOLD = Pattern.compile((BEFORE + MARKED + AFTER).formatted("\\*"));
   private static final Pattern STRUCK = Pattern.compile((BEFORE + MARKED + AFTER).formatted("~"));
-  private static final Pattern EMOJI =
-      Pattern.compile(":([\\p{L}\\p{N}_+'-]{1,100}(?:::skin-tone-[2-6](?:-[2-6])?)?):");
 
-  /** Stands for a piece that is done; no text has it. */
-  private static final char HOLE = '\uFDD2';
-
-  private static final Pattern HOLES = Pattern.compile("\uFDD2");
+  // Noncharacters that replace parts of a text while the rest is converted.
+  private static final char PIECE_MARK = '\uFDD2';
+  private static final char PIECE_IN_CODE_MARK = '\uFDD3';
+  private static final char SPAN_MARK = '\uFDD4';
+  private static final Pattern MARKS = Pattern.compile("[\uFDD2-\uFDD4]");
 
   private static final Set<String> EVERYBODY = Set.of("here", "channel", "everyone");
 
@@ -44,73 +60,104 @@ final class Mrkdwn {
 
   static String toMarkdown(String text, Names names) {
     List<String> pieces = new ArrayList<>();
-    String open =
+    String withoutPieces =
         PIECE
-            .matcher(text.replace(HOLE, ' '))
+            .matcher(MARKS.matcher(text).replaceAll(" "))
             .replaceAll(
                 found -> {
-                  pieces.add(piece(found.group(), found.group(1), found.group(3), names));
-                  return String.valueOf(HOLE);
+                  pieces.add(found.group());
+                  return String.valueOf(PIECE_MARK);
                 });
-    String marked = STRUCK.matcher(BOLD.matcher(open).replaceAll("**$1**")).replaceAll("~~$1~~");
-    String shown = emoji(plain(marked), names::emoji);
+    String converted = emphasize(Shortcodes.replace(plain(withoutPieces), names::emoji));
+    StringBuilder result = new StringBuilder();
     var next = pieces.iterator();
-    return HOLES.matcher(shown).replaceAll(hole -> Matcher.quoteReplacement(next.next()));
+    for (int at = 0; at < converted.length(); at++) {
+      char c = converted.charAt(at);
+      if (c == PIECE_IN_CODE_MARK) {
+        result.append(code(next.next()));
+      } else if (c != PIECE_MARK) {
+        result.append(c);
+      } else {
+        String piece = next.next();
+        if (piece.startsWith("<")) {
+          result.append(token(piece, names, Mrkdwn::link));
+        } else {
+          appendBlock(result, piece);
+          result.append(
+              at + 1 == converted.length() || converted.charAt(at + 1) == '\n' ? "" : "\n");
+        }
+      }
+    }
+    return result.toString();
+  }
+
+  /** Doubles the marks for bold and strikethrough, and marks the pieces that are inside of code. */
+  private static String emphasize(String text) {
+    List<String> spans = new ArrayList<>();
+    String prose =
+        TextSpans.replace(
+            text,
+            (kind, span) -> {
+              spans.add(kind == Kind.CODE ? span.replace(PIECE_MARK, PIECE_IN_CODE_MARK) : span);
+              return String.valueOf(SPAN_MARK);
+            },
+            rest -> rest);
+    String marked = STRUCK.matcher(BOLD.matcher(prose).replaceAll("**$1**")).replaceAll("~~$1~~");
+    StringBuilder result = new StringBuilder();
+    int from = 0;
+    for (String span : spans) {
+      int at = marked.indexOf(SPAN_MARK, from);
+      result.append(marked, from, at).append(span);
+      from = at + 1;
+    }
+    return result.append(marked, from, marked.length()).toString();
+  }
+
+  /** Appends a code block with its fences on lines of their own. */
+  private static void appendBlock(StringBuilder result, String block) {
+    String inner = code(block.substring(3, block.length() - 3));
+    String fenced = "```\n" + OUTER_LINE_BREAK.matcher(inner).replaceAll("") + "\n```";
+    String before = "\n" + result.substring(Math.max(0, result.length() - 3));
+    if (before.endsWith("\n> ")) {
+      result.append(fenced.replace("\n", "\n> "));
+    } else {
+      result.append(before.endsWith("\n") ? "" : "\n").append(fenced);
+    }
   }
 
   /** Resolves mentions, links, emoji and escapes, and leaves the formatting marks as they are. */
   static String toPlainText(String text, Names names) {
-    return replace(
-        TOKEN,
-        text,
-        token -> token(token.substring(1, token.length() - 1), names, Mrkdwn::plainLink),
-        rest -> emoji(plain(rest), names::emoji));
-  }
-
-  /** Replaces emoji names such as {@code :rocket:}. */
-  static String emoji(String text, UnaryOperator<String> byName) {
-    return EMOJI
-        .matcher(text)
-        .replaceAll(found -> Matcher.quoteReplacement(byName.apply(found.group(1))));
-  }
-
-  static String emojiOutsideCode(String markdown, Names names) {
-    return replace(PIECE, markdown, code -> code, rest -> emoji(rest, names::emoji));
-  }
-
-  /** Converts each match with one function and the text between the matches with another. */
-  private static String replace(
-      Pattern pattern, String text, UnaryOperator<String> matches, UnaryOperator<String> rest) {
     StringBuilder result = new StringBuilder();
     int from = 0;
-    for (Matcher match = pattern.matcher(text); match.find(); from = match.end()) {
-      result.append(rest.apply(text.substring(from, match.start())));
-      result.append(matches.apply(match.group()));
+    for (Matcher token = TOKEN.matcher(text); token.find(); from = token.end()) {
+      result.append(Shortcodes.replace(plain(text.substring(from, token.start())), names::emoji));
+      result.append(token(token.group(), names, Mrkdwn::plainLink));
     }
-    return result.append(rest.apply(text.substring(from))).toString();
+    return result.append(Shortcodes.replace(plain(text.substring(from)), names::emoji)).toString();
   }
 
-  private static String piece(
-      String whole, @Nullable String block, @Nullable String token, Names names) {
-    if (token != null) {
-      return token(token, names, Mrkdwn::link);
-    }
-    // In code an address has its brackets too.
-    String code = plain(LINK_IN_CODE.matcher(whole).replaceAll("$1"));
-    if (block == null) {
-      return code;
-    }
-    String inner = code.substring(3, code.length() - 3);
-    return "```\n" + OUTER_LINE_BREAK.matcher(inner).replaceAll("") + "\n```";
+  private static String code(String escaped) {
+    return plain(LINK_IN_CODE.matcher(escaped).replaceAll(Mrkdwn::typedAddress));
+  }
+
+  /** Slack turns a typed {@code example.com} into {@code <http://example.com|example.com>}. */
+  private static String typedAddress(MatchResult link) {
+    String label = link.group(2);
+    boolean isAutomatic =
+        label != null
+            && (link.group(1).endsWith("://" + label)
+                || withoutScheme(link.group(1)).equals(label));
+    return isAutomatic ? "$2" : "$1";
   }
 
   private static String token(
-      String token, Names names, BiFunction<String, @Nullable String, String> link) {
+      String bracketed, Names names, BiFunction<String, @Nullable String, String> link) {
+    String token = bracketed.substring(1, bracketed.length() - 1);
     int bar = token.indexOf('|');
     String target = plain(bar < 0 ? token : token.substring(0, bar));
     String label = bar < 0 || bar == token.length() - 1 ? null : plain(token.substring(bar + 1));
     if (target.isEmpty()) {
-      return label == null ? "<>" : label;
+      return label == null ? bracketed : label;
     }
     String rest = target.substring(1);
     return switch (target.charAt(0)) {

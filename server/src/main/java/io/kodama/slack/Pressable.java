@@ -1,6 +1,7 @@
 package io.kodama.slack;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.message.Shortcodes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -57,7 +58,7 @@ public record Pressable(String id, String label, String style) {
             id -> {
               ids.add(id);
               boolean hasEmoji = button.path("text").path("emoji").asBoolean(true);
-              String shown = hasEmoji ? Mrkdwn.emoji(label, EmojiNames::inText) : label;
+              String shown = hasEmoji ? Shortcodes.replace(label, EmojiNames::inText) : label;
               found.add(new Pressable(id, shown, button.path("style").asText("")));
             });
   }

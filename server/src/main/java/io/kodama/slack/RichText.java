@@ -26,9 +26,31 @@ final class RichText {
     return switch (part.path("type").asText()) {
       case "rich_text_list" -> list(part, names);
       case "rich_text_quote" -> "> " + line(part, names).stripTrailing().replace("\n", "\n> ");
-      case "rich_text_preformatted" -> "```\n" + words(part).stripTrailing() + "\n```";
+      case "rich_text_preformatted" -> block(words(part).stripTrailing());
       default -> line(part, names);
     };
+  }
+
+  private static String block(String code) {
+    String fence = delimiter(code, 3);
+    return fence + "\n" + code + "\n" + fence;
+  }
+
+  private static String inlineCode(String code) {
+    String ticks = delimiter(code, 1);
+    String padding = code.startsWith("`") || code.endsWith("`") ? " " : "";
+    return ticks + padding + code + padding + ticks;
+  }
+
+  /** Returns a run of backticks that is longer than any run in the code. */
+  private static String delimiter(String code, int minLength) {
+    int length = minLength;
+    int run = 0;
+    for (int i = 0; i < code.length(); i++) {
+      run = code.charAt(i) == '`' ? run + 1 : 0;
+      length = Math.max(length, run + 1);
+    }
+    return "`".repeat(length);
   }
 
   private static String list(JsonNode list, Names names) {
@@ -130,8 +152,8 @@ final class RichText {
         (style.path("bold").asBoolean() ? "**" : "")
             + (style.path("italic").asBoolean() ? "_" : "")
             + (style.path("strike").asBoolean() ? "~~" : "");
-    String inner = style.path("code").asBoolean() ? "`" : "";
-    if (mark.isEmpty() && inner.isEmpty()) {
+    boolean isCode = style.path("code").asBoolean();
+    if (mark.isEmpty() && !isCode) {
       return text;
     }
     // Markdown ignores marks that have white space on their inner side.
@@ -140,9 +162,7 @@ final class RichText {
     String back = new StringBuilder(mark).reverse().toString();
     return text.substring(0, start)
         + mark
-        + inner
-        + core
-        + inner
+        + (isCode ? inlineCode(core) : core)
         + back
         + text.substring(start + core.length());
   }

@@ -9,6 +9,8 @@ import io.kodama.ingest.IngestLog;
 import io.kodama.ingest.Receipt;
 import io.kodama.message.Draft;
 import io.kodama.message.RoomId;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -30,13 +32,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs that write into a room as if it were Slack's. */
 class WebhooksIT {
-
-  private static final Path ALERTMANAGER = Path.of("/usr/bin/prometheus-alertmanager");
 
   private final ApiFixture api = ApiFixture.shared();
   private final Person ann = api.person();
@@ -93,6 +92,18 @@ class WebhooksIT {
             "📝 Form: by a form",
             "Builds: " + "長".repeat(4_000),
             "Builds: " + "長".repeat(1_000));
+  }
+
+  @Test
+  void shouldAcceptRawLineBreaksAndMentionNobodyInCode() {
+    String text = "`List<Seed> @all`\n\thttps://x.test/@all";
+
+    assertThat(write(make("CI").text("url"), "{\"text\":\"" + text + "\"}").statusCode())
+        .isEqualTo(200);
+
+    await().until(() -> said().size() == 1);
+    assertThat(said()).containsExactly("CI: " + text);
+    assertThat(ann.get(path + "/messages").json().at("/messages/0").has("mentions")).isFalse();
   }
 
   @Test
@@ -155,7 +166,7 @@ class WebhooksIT {
         api.serve(
             ApiFixture.settings(often, often, often, 16),
             log -> new Crowded(log, new AtomicInteger()),
-            Duration.ofSeconds(10));
+            ApiFixture.TIMEOUT);
     String url = crowded.base() + URI.create(make("Builds").text("url")).getPath();
     String payload = "{\"text\":\"" + "長".repeat(9_000) + "\"}";
 
@@ -209,12 +220,8 @@ class WebhooksIT {
     assertThat(ben.post(path + "/webhooks", Map.of("name", "x")).status()).isEqualTo(403);
   }
 
-  static boolean hasAlertmanager() {
-    return Files.isExecutable(ALERTMANAGER);
-  }
-
   @Test
-  @EnabledIf("hasAlertmanager")
+  @Requires(Program.ALERTMANAGER)
   void shouldHearAnAlarmOfAlertmanager() throws Exception {
     String url = make("Alarms").text("url");
     int port;
@@ -233,7 +240,7 @@ class WebhooksIT {
                 .formatted(url));
     Process manager =
         new ProcessBuilder(
-                ALERTMANAGER.toString(),
+                "prometheus-alertmanager",
                 "--config.file=" + settings,
                 "--storage.path=" + folder.resolve("alerts"),
                 "--cluster.listen-address=",

@@ -2,6 +2,8 @@ package io.kodama.imports.mattermost;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.imports.NamedPeople;
+import io.kodama.message.Shortcodes;
+import io.kodama.message.TextSpans;
 import io.kodama.slack.Attached;
 import io.kodama.slack.EmojiNames;
 import java.util.ArrayList;
@@ -12,11 +14,8 @@ import java.util.regex.Pattern;
 /** What a post says. It is Markdown already, in which people and emoji have names. */
 final class MattermostText {
 
-  private static final Pattern CODE = Pattern.compile("```.*?```|`[^`\n]+`", Pattern.DOTALL);
-  private static final Pattern NAMED =
-      Pattern.compile(
-          "(?<![\\p{L}\\p{N}@./_-])@(?<person>[a-z0-9](?:[a-z0-9._-]*[a-z0-9])?)"
-              + "|:(?<emoji>[a-z0-9_+-]{1,64}):");
+  private static final Pattern MENTION =
+      Pattern.compile("(?<![\\p{L}\\p{N}@./_-])@([a-z0-9](?:[a-z0-9._-]*[a-z0-9])?)");
 
   private MattermostText() {}
 
@@ -31,27 +30,16 @@ final class MattermostText {
   }
 
   private static String marked(String written) {
-    String text = NamedPeople.clean(written);
-    StringBuilder marked = new StringBuilder();
-    Matcher code = CODE.matcher(text);
-    int from = 0;
-    while (code.find()) {
-      marked.append(names(text.substring(from, code.start()))).append(code.group());
-      from = code.end();
-    }
-    return marked.append(names(text.substring(from))).toString();
+    String text = Shortcodes.replace(NamedPeople.clean(written), EmojiNames::inText);
+    return TextSpans.replace(text, (_, literal) -> literal, MattermostText::names);
   }
 
   private static String names(String text) {
-    return NAMED
+    return MENTION
         .matcher(text)
         .replaceAll(
-            found -> {
-              String person = found.group(1);
-              return Matcher.quoteReplacement(
-                  person == null
-                      ? EmojiNames.inText(found.group(2))
-                      : NamedPeople.name(MattermostSource.person(person), found.group()));
-            });
+            found ->
+                Matcher.quoteReplacement(
+                    NamedPeople.name(MattermostSource.person(found.group(1)), found.group())));
   }
 }
