@@ -1,6 +1,7 @@
 package io.kodama.api;
 
 import io.kodama.files.Source;
+import io.kodama.media.FileName;
 import io.kodama.message.Attachment;
 import io.kodama.message.Message;
 import io.kodama.store.ArchiveStore;
@@ -99,7 +100,8 @@ final class ArchiveFile implements AutoCloseable {
     for (Attachment file : files) {
       Optional<Source> source = kept.get().vault().find(file.fileId());
       if (source.isPresent()) {
-        zip.putNextEntry(new ZipEntry("files/" + file.fileId() + " " + file.name()));
+        String name = FileName.forArchive(file.fileId() + " " + file.name());
+        zip.putNextEntry(new ZipEntry("files/" + name));
         try (InputStream in = source.get().read(0, source.get().size())) {
           in.transferTo(zip);
         }

@@ -5,14 +5,13 @@ import io.kodama.api.Problem.Code;
 import io.kodama.files.FileVault;
 import io.kodama.files.Source;
 import io.kodama.media.ContentType;
+import io.kodama.media.FileName;
 import io.kodama.message.FileId;
 import io.kodama.message.UserId;
 import io.kodama.store.Credential;
 import io.kodama.store.FileStore.Found;
 import java.io.IOException;
-import java.net.URLEncoder;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -175,9 +174,8 @@ final class FileDownloads {
   }
 
   private static String disposition(Found found, String type) {
-    String name =
-        URLEncoder.encode(found.file().name(), StandardCharsets.UTF_8).replace("+", "%20");
-    return (ContentType.opens(type) ? "inline" : "attachment") + "; filename*=UTF-8''" + name;
+    String name = FileName.forHeader(found.file().name());
+    return (ContentType.opens(type) ? "inline" : "attachment") + "; filename*=" + name;
   }
 
   private static Map<String, String> headers(Found found, String type, String tag) {

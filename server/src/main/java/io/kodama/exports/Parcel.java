@@ -2,6 +2,7 @@ package io.kodama.exports;
 
 import io.kodama.files.FileVault;
 import io.kodama.files.Source;
+import io.kodama.media.FileName;
 import io.kodama.message.Attachment;
 import io.kodama.store.EmojiStore;
 import io.kodama.store.EmojiStore.Emoji;
@@ -93,7 +94,7 @@ final class Parcel implements AutoCloseable {
 
   /** Schedules an attachment. Returns its path, or empty if its content is missing. */
   Optional<String> file(Attachment file) throws IOException {
-    String name = file.fileId() + "/" + file.name().replaceAll("[/\\\\:*?\"<>|]", "_");
+    String name = file.fileId() + "/" + FileName.forArchive(file.name());
     Optional<Source> source = vault == null ? Optional.empty() : vault.find(file.fileId());
     if (source.isEmpty()) {
       omissions.add(Omissions.Reason.FILE_MISSING, name);

@@ -61,7 +61,8 @@ public final class ContentType {
   private static String detect(byte[] beginning, @Nullable String name) {
     Metadata about = new Metadata();
     if (name != null) {
-      about.set(TikaCoreProperties.RESOURCE_NAME_KEY, name);
+      // Tika parses the name as a URI, in which these characters would hide the extension.
+      about.set(TikaCoreProperties.RESOURCE_NAME_KEY, name.replaceAll("[:?#]", "_"));
     }
     try {
       return MimeTypes.getDefaultMimeTypes()

@@ -20,12 +20,17 @@ import javax.imageio.stream.ImageOutputStream;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 
 /**
- * A rectangle of opaque colours, {@code 0xRRGGBB} of sRGB, row by row. What the picture shows
- * through becomes white.
+ * A rectangle of opaque colours, {@code 0xRRGGBB} of sRGB, row by row. Transparent areas are filled
+ * with a background colour.
  */
 final class Pixels {
 
   private static final int WHITE = 0xFF;
+  private static final int GREY = 0x80;
+
+  /** A colour with at least this luma is hard to see on white. */
+  private static final int LIGHT = 0xD0;
+
   private static final float QUALITY = 0.85f;
 
   private final int[] colours;
@@ -38,10 +43,34 @@ final class Pixels {
     this.height = height;
   }
 
+  /** Returns the image on a white background. */
   static Pixels of(BufferedImage image) {
+    return flatten(image, seeThrough(image), WHITE);
+  }
+
+  /** Returns the image on white, or on grey if white would hide a part of it. */
+  static Pixels onContrastingBackground(BufferedImage image) {
     int[] colours = seeThrough(image);
+    boolean needsGrey = image.getColorModel().hasAlpha() && hasLightParts(colours);
+    return flatten(image, colours, needsGrey ? GREY : WHITE);
+  }
+
+  /** Returns whether more than a tenth of the image, weighted by opacity, is light. */
+  private static boolean hasLightParts(int[] colours) {
+    long visible = 0;
+    long light = 0;
+    for (int colour : colours) {
+      int alpha = colour >>> 24;
+      int luma = (3 * ((colour >> 16) & 0xFF) + 6 * ((colour >> 8) & 0xFF) + (colour & 0xFF)) / 10;
+      visible += alpha;
+      light += luma >= LIGHT ? alpha : 0;
+    }
+    return light * 10 > visible;
+  }
+
+  private static Pixels flatten(BufferedImage image, int[] colours, int background) {
     for (int i = 0; i < colours.length; i++) {
-      colours[i] = onWhite(colours[i]);
+      colours[i] = blend(colours[i], background);
     }
     return new Pixels(colours, image.getWidth(), image.getHeight());
   }
@@ -131,7 +160,7 @@ final class Pixels {
     return colours;
   }
 
-  private static int onWhite(int colour) {
+  private static int blend(int colour, int background) {
     int alpha = colour >>> 24;
     if (alpha == 0xFF) {
       return colour & 0xFFFFFF;
@@ -139,7 +168,7 @@ final class Pixels {
     int mixed = 0;
     for (int shift = 16; shift >= 0; shift -= 8) {
       int part = (colour >> shift) & 0xFF;
-      mixed |= ((part * alpha + WHITE * (0xFF - alpha)) / 0xFF) << shift;
+      mixed |= ((part * alpha + background * (0xFF - alpha)) / 0xFF) << shift;
     }
     return mixed;
   }

@@ -27,8 +27,9 @@ public final class Previews implements AutoCloseable {
 
   static final int WIDEST = 1280;
 
-  /** How long a picture may take, and wait for its turn. */
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  /** How long an image may take, and wait for its turn. Tests on busy machines raise it. */
+  private static final Duration PATIENCE =
+      Duration.ofSeconds(Long.getLong("kodama.test.preview-seconds", 10));
 
   /** How long the process waits for another one. */
   private static final Duration IDLE = Duration.ofMinutes(1);

@@ -45,7 +45,7 @@ final class StoredPicture {
       ownColours(reader).ifPresent(wanted::setDestinationType);
       BufferedImage image = reader.read(0, wanted);
       return Optional.of(
-          Pixels.of(atMostWidest(image, Orientation.isOnItsSide(orientation)))
+          Pixels.onContrastingBackground(atMostWidest(image, Orientation.isOnItsSide(orientation)))
               .upright(orientation));
     } finally {
       reader.dispose();

@@ -28,21 +28,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What people notice of the store that files lie in, on its good days and its bad ones. */
+@Tag("system")
 class FilesElsewhereIT {
-
-  /**
-   * With a store that says nothing; it answers in milliseconds, or on a busy machine in a second.
-   */
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
 
   @TempDir Path folder;
 
   private final ApiFixture api = ApiFixture.shared();
   private final HttpClient http = HttpClient.newHttpClient();
+  private final String prefix = UUID.randomUUID().toString();
   private BadStore store;
   private S3Vault vault;
   private Person ann;
@@ -51,13 +49,13 @@ class FilesElsewhereIT {
   @BeforeEach
   void open() throws IOException {
     store = new BadStore(TestStore.port());
-    vault = vault(Optional.empty());
+    vault = vault(Optional.empty(), ApiFixture.TIMEOUT);
     ann = api.person().at(api.serve(vault));
     room = api.direct(ann, api.person());
   }
 
-  private S3Vault vault(Optional<URI> publicEndpoint) throws IOException {
-    S3Config usual = TestStore.at(store.port(), UUID.randomUUID().toString(), folder);
+  private S3Vault vault(Optional<URI> publicEndpoint, Duration timeout) throws IOException {
+    S3Config usual = TestStore.at(store.port(), prefix, folder);
     return new S3Vault(
         new S3Config(
             usual.endpoint(),
@@ -70,7 +68,7 @@ class FilesElsewhereIT {
             usual.sessionToken(),
             usual.pathStyle(),
             usual.checksums(),
-            PATIENCE,
+            timeout,
             publicEndpoint,
             usual.drafts(),
             true),
@@ -80,9 +78,9 @@ class FilesElsewhereIT {
 
   @AfterEach
   void close() throws IOException {
+    store.close();
     http.close();
     vault.close();
-    store.close();
   }
 
   private Reply send(Object bytes) {
@@ -127,7 +125,8 @@ class FilesElsewhereIT {
   @Test
   void shouldLeadToTheStoreWhereBrowsersReachIt() throws Exception {
     vault.close();
-    vault = vault(Optional.of(URI.create("http://127.0.0.1:" + TestStore.port())));
+    vault =
+        vault(Optional.of(URI.create("http://127.0.0.1:" + TestStore.port())), ApiFixture.TIMEOUT);
     ann = ann.at(api.serve(vault));
     String file = sent("hello");
 
@@ -148,20 +147,32 @@ class FilesElsewhereIT {
 
   @Test
   void shouldSayThatItIsAway() throws Exception {
-    String link = link(sent("hello"));
+    String file = sent("hello");
+    String link = link(file);
+    Person patient = ann;
 
-    for (Day day : List.of(new Day.Busy(), new Day.Silent(), new Day.CutUpload(100))) {
+    for (Day day : List.of(new Day.Busy(), new Day.CutUpload(100))) {
       store.have(day);
-
-      Reply refused = send("more");
-      assertThat(refused.status()).as(day + refused.body()).isEqualTo(503);
-      HttpResponse<String> absent = http.send(request(link), BodyHandlers.ofString());
-      assertThat(absent.statusCode()).as(day + absent.body()).isEqualTo(503);
-      assertThat(absent.headers().firstValue("Retry-After")).isPresent();
+      assertUnavailable(day, link);
     }
+    try (S3Vault impatient = vault(Optional.empty(), Duration.ofMillis(100))) {
+      ann = patient.at(api.serve(impatient));
+      Day silent = new Day.Silent();
+      store.have(silent);
+      assertUnavailable(silent, link(file));
+    }
+    ann = patient;
     store.have(new Day.Good());
     assertThat(api.filesSentBy(ann)).as("nothing is half there").isEqualTo(1);
     assertThat(http.send(request(link), BodyHandlers.ofString()).body()).isEqualTo("hello");
+  }
+
+  private void assertUnavailable(Day day, String link) throws Exception {
+    Reply refused = send("more");
+    assertThat(refused.status()).as(day + refused.body()).isEqualTo(503);
+    HttpResponse<String> absent = http.send(request(link), BodyHandlers.ofString());
+    assertThat(absent.statusCode()).as(day + absent.body()).isEqualTo(503);
+    assertThat(absent.headers().firstValue("Retry-After")).isPresent();
   }
 
   /** More than the API has places for; all others go on. */
@@ -174,13 +185,18 @@ class FilesElsewhereIT {
         IntStream.range(0, 300)
             .mapToObj(i -> http.sendAsync(request(link), BodyHandlers.ofString()))
             .toList();
-    await().until(() -> store.waiting() > 0);
+    // Each reader is either rejected or waits for the store.
+    await()
+        .until(
+            () ->
+                readers.stream().filter(CompletableFuture::isDone).count() + store.waiting()
+                    >= readers.size());
 
-    // Those for whom there is no place are told so first.
-    await().until(() -> ann.get("/users/me").status() == 200);
+    assertThat(ann.get("/users/me").status()).isEqualTo(200);
     assertThat(readers).as("others still wait").anyMatch(reader -> !reader.isDone());
     assertThat(ann.post("/rooms/" + room + "/messages", ApiFixture.message("still here")).status())
         .isEqualTo(202);
+    store.have(new Day.Busy()); // Ends the waiting requests.
     assertThat(readers).allSatisfy(r -> assertThat(r.join().statusCode()).isEqualTo(503));
   }
 }

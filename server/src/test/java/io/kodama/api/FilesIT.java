@@ -199,6 +199,33 @@ class FilesIT {
     assertThat(form(form.replace("; filename=\"a.txt\"", "")).status()).isEqualTo(422);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        ".env.example | .env.example",
+        "notes... | notes...",
+        "a:b?.txt | a%3Ab%3F.txt",
+        "a;b=c, <d>*.txt | a%3Bb%3Dc%2C%20%3Cd%3E%2A.txt"
+      })
+  void shouldKeepANameAndEscapeItInTheHeader(String name, String escaped) throws Exception {
+    JsonNode file = sent(name, "hello");
+    String form =
+        "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"%s\"\r\n\r\nhello\r\n--x--\r\n";
+
+    assertThat(file.get("name").textValue()).isEqualTo(name);
+    assertThat(form(form.formatted(name)).json().get("name").textValue()).isEqualTo(name);
+    HttpResponse<byte[]> response = download(link(ann, file.get("file_id").textValue()));
+    assertThat(response.headers().firstValue("Content-Disposition"))
+        .hasValueSatisfying(value -> assertThat(value).endsWith("; filename*=UTF-8''" + escaped));
+  }
+
+  @Test
+  void shouldUseTheExtensionOfANameThatResemblesAUri() {
+    assertThat(sent("Q1: why? #2.csv", "a,b").get("content_type").textValue())
+        .isEqualTo("text/csv");
+  }
+
   private Reply form(String body) {
     return api.client.exchange(
         "POST",
@@ -346,7 +373,7 @@ class FilesIT {
     JsonNode file = sent("../..\\etc/.\u202egpj.exe", "");
 
     assertThat(file.get("size").intValue()).isZero();
-    assertThat(file.get("name").textValue()).isEqualTo("gpj.exe");
+    assertThat(file.get("name").textValue()).isEqualTo(".gpj.exe");
     assertThat(api.vault.find(FileId.parse(file.get("file_id").textValue()).orElseThrow()))
         .isPresent();
   }

@@ -5,12 +5,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.kodama.config.Rate;
 import io.kodama.message.RoomId;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -211,8 +214,21 @@ class UploadsIT {
     }
   }
 
-  /** The connection of a phone that changed networks: nothing comes, and nothing says so. */
-  private RawRequest hanging(String upload, int length, String beginning) {
+  /**
+   * Sends the beginning of a body and then stalls, like a phone that changed networks. Returns once
+   * the server has read it into a draft, because an earlier {@code HEAD} would discard those bytes.
+   */
+  private RawRequest hanging(String upload, int length, String beginning) throws IOException {
+    Path probe = api.vault.newDraft();
+    Files.deleteIfExists(probe);
+    File drafts = probe.getParent().toFile();
+    List<String> before = List.of(drafts.list());
+    RawRequest request = unfinishedPatch(upload, length, beginning);
+    await().until(() -> !before.containsAll(List.of(drafts.list())));
+    return request;
+  }
+
+  private RawRequest unfinishedPatch(String upload, int length, String beginning) {
     return RawRequest.to(
         api.client.base(),
         """
@@ -230,7 +246,7 @@ class UploadsIT {
   }
 
   @Test
-  void shouldGoOnWhileTheOldConnectionHangs() {
+  void shouldGoOnWhileTheOldConnectionHangs() throws IOException {
     String upload = begun(10, "a.txt");
     try (RawRequest old = hanging(upload, 10, "01234")) {
       await().until(() -> offset(upload).equals("5"));
@@ -241,7 +257,7 @@ class UploadsIT {
   }
 
   @Test
-  void shouldKeepWhatCameBeforeABreak() {
+  void shouldKeepWhatCameBeforeABreak() throws IOException {
     String upload = begun(10, "a.txt");
     hanging(upload, 10, "0123").close();
 
@@ -251,19 +267,14 @@ class UploadsIT {
 
   /** Two servers of a cluster: the newer request wins, though the other one knows nothing of it. */
   @Test
-  void shouldGoOnAtAnotherServer() {
+  void shouldGoOnAtAnotherServer() throws IOException {
     Rate many = Rate.perSecond(1000, 1000);
     Person elsewhere = ann.at(api.serve(ApiFixture.settings(many, many, many, 16)));
     String upload = begun(6, "a.txt");
     try (RawRequest old = hanging(upload, 6, "abc")) {
       String[] from = {"Upload-Offset", "0", "Content-Type", BYTES};
-      // The old request may arrive only now, and be the newer one: then this one is sent again.
-      await()
-          .untilAsserted(
-              () -> {
-                Reply part = tus(elsewhere, "PATCH", upload, "abcd", from);
-                assertThat(header(part, "Upload-Offset")).isEqualTo("4");
-              });
+      assertThat(header(tus(elsewhere, "PATCH", upload, "abcd", from), "Upload-Offset"))
+          .isEqualTo("4");
 
       old.send("def");
 

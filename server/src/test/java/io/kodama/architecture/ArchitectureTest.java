@@ -167,7 +167,7 @@ class ArchitectureTest {
     // around the server
     row("demo", "auth", "config", "delivery", "ingest", "message", "runtime", "store");
     row("backup", "config", "files.s3", "runtime", "store.postgres", "telemetry");
-    row("slack");
+    row("slack", "message");
     row("mcp");
     row(
         "imports",
@@ -180,10 +180,10 @@ class ArchitectureTest {
         "slack",
         "store");
     row("imports.slack", "imports", "slack");
-    row("imports.mattermost", "imports", "slack");
+    row("imports.mattermost", "imports", "message", "slack");
     row("imports.line", "imports");
     row("imports.own", "config", "imports", "message", "store");
-    row("exports", "config", "files", "message", "runtime", "slack", "store");
+    row("exports", "config", "files", "media", "message", "runtime", "slack", "store");
     row(
         "command", "app", "auth", "backup", "config", "demo", "exports", "imports", "message",
         "runtime", "store");

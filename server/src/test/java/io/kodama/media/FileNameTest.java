@@ -1,5 +1,6 @@
 package io.kodama.media;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.text.Normalizer;
@@ -20,8 +21,13 @@ class FileNameTest {
         "../../etc/passwd | passwd",
         "C:\\Users\\ann\\photo.png | photo.png",
         "a\u202Egnp.exe | agnp.exe",
-        "what? \"now\": *.txt | what_ _now__ _.txt",
-        ".htaccess | htaccess",
+        "what? \"now\": *.txt | what? \"now\": *.txt",
+        ".env.example | .env.example",
+        "to be continued... | to be continued...",
+        "' a.txt ' | ' a.txt '",
+        "NUL.txt | NUL.txt",
+        "\u200Fpdf.\u200Fexe | pdf.exe",
+        ". | file",
         ".. | file",
         "\u200B | file",
         "🌸.png | 🌸.png"
@@ -46,6 +52,27 @@ class FileNameTest {
     assertThat(name).endsWith("木….pdf");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        ".env.example | .env.example",
+        "what? \"now\": *.txt | what_ _now__ _.txt",
+        "... | .._",
+        "'a ' | a_",
+        "nul | _nul",
+        "COM1.tar.gz | _COM1.tar.gz",
+        "console.log | console.log"
+      })
+  void shouldBePortableInAnArchive(String stored, String entry) {
+    assertThat(FileName.forArchive(stored)).isEqualTo(entry);
+  }
+
+  @Test
+  void shouldLimitArchiveNamesInBytes() {
+    assertThat(FileName.forArchive("木".repeat(200) + ".pdf")).isEqualTo("木".repeat(82) + "….pdf");
+  }
+
   @RepeatedTest(200)
   void shouldNeverBeAPathWhateverWasSent(RepetitionInfo run) {
     Random random = new Random(run.getCurrentRepetition());
@@ -60,7 +87,11 @@ class FileNameTest {
 
     String name = FileName.of(sent.toString());
 
-    assertThat(name).isNotBlank().doesNotStartWith(".").doesNotContain("/", "\\", "\0", "\n");
+    assertThat(name).isNotBlank().isNotIn(".", "..").doesNotContain("/", "\\", "\0", "\n");
+    assertThat(FileName.forHeader(name)).matches("UTF-8''[\\w.%-]+");
+    String entry = FileName.forArchive(name);
+    assertThat(entry).matches("[^<>:\"/\\\\|?*\\p{Cc}]+(?<![. ])");
+    assertThat(entry.getBytes(UTF_8)).hasSizeLessThanOrEqualTo(FileName.MAX_LENGTH);
     assertThat(name.codePointCount(0, name.length())).isLessThanOrEqualTo(FileName.MAX_LENGTH);
     assertThat(FileName.of(name)).as("the name of a name").isEqualTo(name);
   }

@@ -25,7 +25,7 @@ class SquarePicturesTest {
   private static final int BLUE = 0x2020C0;
   private static final int GREEN = 0x1F7A4D;
 
-  private final SquarePictures squares = new SquarePictures(Duration.ofSeconds(20));
+  private final SquarePictures squares = new SquarePictures(Duration.ofSeconds(60));
 
   private static byte[] written(String format, int type, int width, int height, IntBinaryOperator c)
       throws IOException {
