@@ -72,6 +72,15 @@ info:
     the profile of any user changes: how these users look from now on, whole. After the loss of a connection it reads anew those
     that it shows.
 
+    ## Unread state and settings
+
+    A connection whose `hello` lists `state` in `features` receives `state` when its user changes private state on any device:
+    unread mentions, thread markers, followed threads, saved messages or notification settings. The frame names what changed and
+    carries no value, so the client fetches the current one. It also fetches them after each reconnect.
+
+    Other users' actions change the counts too. No `state` frame is sent for those: they arrive as `message` and `changes`, and
+    `GET /rooms/{room_id}` returns the new counts.
+
     ## Live events
 
     What passes and is not kept: prices, positions, cursors, hearts. What must not be lost is a message. A connection hears
@@ -173,6 +182,7 @@ channels:
       typing_told: {$ref: "#/components/messages/typing_told"}
       presence: {$ref: "#/components/messages/presence"}
       people: {$ref: "#/components/messages/people"}
+      state: {$ref: "#/components/messages/state"}
       event_told: {$ref: "#/components/messages/event_told"}
       room: {$ref: "#/components/messages/room"}
       reconnect: {$ref: "#/components/messages/reconnect"}
@@ -269,6 +279,7 @@ operations:
       - $ref: "#/channels/live/messages/typing_told"
       - $ref: "#/channels/live/messages/presence"
       - $ref: "#/channels/live/messages/people"
+      - $ref: "#/channels/live/messages/state"
       - $ref: "#/channels/live/messages/event_told"
       - $ref: "#/channels/live/messages/room"
       - $ref: "#/channels/live/messages/reconnect"
@@ -297,6 +308,10 @@ components:
             type: [boolean, "null"]
             default: false
             description: Whether the client wants to hear how people look from now on.
+          features:
+            type: [array, "null"]
+            items: {type: string}
+            description: The optional frames that the client requests, currently `state`. Unknown names are ignored. Only the first `hello` counts.
       examples:
         - payload: {type: hello, token: eyJhbGciOiJFUzI1NiJ9.eyJzdWIiOiIxIn0.c2ln, device_id: phone-1}
         - payload: {type: hello, token: eyJhbGciOiJFUzI1NiJ9.eyJzdWIiOiIxIn0.c2ln, device_id: phone-1, batch: true, changes: true, people: true}
@@ -508,6 +523,10 @@ components:
                   $ref: "#/components/schemas/Seq"
                   description: The newest change of a message; later ones come by themselves to who asked for them.
           more_rooms: {const: true, description: There when the user has more rooms than are listed.}
+          features:
+            type: array
+            items: {type: string}
+            description: The requested features that the server accepted. Absent if there are none.
       examples:
         - payload:
             type: welcome
@@ -659,6 +678,28 @@ components:
           unread: {type: integer, minimum: 0, description: How many messages are not read.}
       examples:
         - payload: {type: unread, room_id: "18236051738700", read_seq: 10, unread: 2}
+    state:
+      summary: The user's private state changed. Sent to the user's connections that requested the feature `state`.
+      payload:
+        type: object
+        required: [type, changed]
+        properties:
+          type: {const: state}
+          changed:
+            type: string
+            description: |
+              What to fetch. Ignore unknown values.
+
+              | value | fetch |
+              |---|---|
+              | `mentions`, `room_settings` | `GET /rooms/{room_id}` |
+              | `threads` | `GET /rooms/{room_id}` and `GET /threads` |
+              | `saved` | `GET /saved` |
+              | `settings` | `GET /users/me/notifications` |
+              | `all` | everything: the server may have lost frames |
+          room_id: {$ref: "#/components/schemas/Id"}
+      examples:
+        - payload: {type: state, changed: mentions, room_id: "18236051738700"}
     typing_told:
       summary: A member began or stopped typing; to the room's other members, and none of the typist's own devices.
       payload:
@@ -710,6 +751,7 @@ components:
                 username: {type: string, maxLength: 64, description: Empty for somebody who was removed.}
                 display_name: {type: string, minLength: 1, maxLength: 64}
                 former: {const: true, description: Somebody who was removed; absent otherwise.}
+                deactivated: {const: true, description: The account is deactivated and cannot read messages. Absent for active and removed users.}
                 bot: {const: true, description: A program and no person; absent otherwise.}
                 reading: {type: string, minLength: 1, maxLength: 64}
                 picture_url: {type: string, pattern: "^/"}

@@ -2534,7 +2534,7 @@ paths:
       description: |
         Moves the caller's read marker back to just before `seq`; where that message is not read yet, nothing changes. The other
         members go on seeing how far the caller had read. The caller's own devices hear of it on their live connections, as far
-        as they hear of changes.
+        as they hear of changes. Mentions from `seq` on become unread again, except those that only a thread shows.
       requestBody:
         required: true
         content:
@@ -2545,6 +2545,37 @@ paths:
                 value: {seq: 12}
       responses:
         "204": {description: The message is unread.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/mentions/read:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    post:
+      operationId: markMentionsRead
+      x-permission: write
+      tags: [messages]
+      summary: Mark mentions as read
+      description: |
+        Call this when a message that mentions the caller has been on screen. A mention stays unread until then, or until it is
+        deleted or edited away: moving the read marker of the room or of a thread does not affect it, and this call moves no
+        marker. Send either `seqs` or `all`. Messages without an unread mention are ignored.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ReadMentions"}
+            examples:
+              seen:
+                value: {seqs: [12, 15]}
+      responses:
+        "204": {description: The mentions are read.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -2575,7 +2606,11 @@ paths:
       parameters:
         - name: name
           in: query
-          description: As people see it; of a path, the last part. In a form, the name that stands there does too.
+          description: |
+            The file name; by default the `filename` of a multipart form. The server stores it as sent, in Unicode NFC, with these
+            exceptions. Only the last segment of a path is kept. Control characters, including bidirectional controls, are removed.
+            A name of more than 255 characters is shortened before its extension. A blank name, `.` and `..` become `file`.
+            A name can contain characters such as `:` or `?`, so sanitize it before you write it to a disk.
           schema: {type: string}
       requestBody:
         required: true
@@ -3074,6 +3109,12 @@ paths:
         Filters: `from:` a user name or display name, `in:` a room's name (with blanks in quotes: `in:"spring party"`; a
         group without one is called after the others in it: `in:"Ken, Mei"`), `before:2026-12-01` (without that day) and `after:` (with it), `has:file`, `has:image`, `has:link`; `-` before a filter
         turns it round. Several names of one kind mean any of them. An unknown filter is a word.
+
+        A word also matches from the start of a part of an identifier: `2.14` finds `v2.14.1`, and `Pointer` finds
+        `NullPointerException`. Words in quotes match whole words only. `--force` is a word, not an exclusion.
+
+        A message that contains the query as typed, from the start of a word, is also found: `tar -xzf seeds.tgz` finds that command.
+        Filters before and after such a text still apply. `sort=best` returns these messages first.
 
         Width, case, accents, hiragana or katakana, old or new forms of a kanji make no difference; in quotes accents and kana do.
         A message is found within two seconds of its ack, and never again once it is deleted.
@@ -3934,7 +3975,8 @@ paths:
       summary: Post a message through an incoming webhook
       description: |
         Takes what Slack's incoming webhooks take: `text`, `blocks` and `attachments` in Slack's own marks, which become Markdown, and
-        `username` and `icon_emoji`, by which the program is called. The body is JSON, or a form with JSON in `payload`; other fields,
+        `username` and `icon_emoji`, by which the program is called. The body is JSON, or a form with JSON in `payload`, with any
+        `Content-Type`; strings may contain raw line breaks and tabs. Other fields,
         such as `channel`, are ignored. `@name` names people by their user names, `<!channel>` everybody. A text longer than a message becomes
         several; when one of these is refused, send all of it again within a minute, and nothing comes twice. Buttons with a `url` are links in the
         text. Those without call the `url` of the webhook, where it has one: the first 5, each known by its `action_id` or `value`.
@@ -6195,6 +6237,7 @@ components:
         status: {$ref: "#/components/schemas/Status"}
         working_hours: {$ref: "#/components/schemas/WorkingHours"}
         bot: {const: true, description: A program and no person; absent otherwise.}
+        deactivated: {const: true, description: The account is deactivated and cannot read messages. Absent for active and removed users.}
     KnownUser:
       type: object
       required: [user_id, username, display_name]
@@ -6211,6 +6254,7 @@ components:
         working_hours: {$ref: "#/components/schemas/WorkingHours"}
         bot: {const: true, description: A program and no person; absent otherwise.}
         former: {const: true, description: Somebody who was removed; absent otherwise.}
+        deactivated: {const: true, description: The account is deactivated and cannot read messages. Absent for active and removed users.}
     Self:
       type: object
       required: [user_id, username, display_name, admin, created_at]
@@ -6323,6 +6367,42 @@ components:
         peer:
           $ref: "#/components/schemas/KnownUser"
           description: The other one of a direct room; absent in any other.
+        unread_mentions:
+          type: integer
+          minimum: 0
+          maximum: 100
+          description: |
+            The number of unread messages, in the room and its threads, in which another user mentions the caller or `@all`.
+            100 means 100 or more. This field and the following ones are absent if the caller is not a member.
+        mentions:
+          type: array
+          maxItems: 100
+          description: These messages, newest first. Absent if there are none.
+          items:
+            type: object
+            required: [seq]
+            properties:
+              seq: {$ref: "#/components/schemas/Seq"}
+              user_id:
+                $ref: "#/components/schemas/Id"
+                description: The author. May be absent for a message that an earlier release moved to Cassandra.
+              thread_seq:
+                $ref: "#/components/schemas/Seq"
+                description: The first message of the thread, if the message is a reply.
+        unread_threads:
+          type: integer
+          minimum: 0
+          description: The number of the room's threads that the caller follows and that have unread replies.
+        notification_settings: {$ref: "#/components/schemas/RoomNotificationSettings"}
+    ReadMentions:
+      type: object
+      properties:
+        seqs:
+          type: [array, "null"]
+          maxItems: 200
+          description: The messages that were on screen.
+          items: {$ref: "#/components/schemas/Seq"}
+        all: {type: [boolean, "null"], description: True marks all mentions in the room and its threads as read.}
     RoomPage:
       type: object
       required: [rooms]
@@ -6425,6 +6505,7 @@ components:
         status: {$ref: "#/components/schemas/Status"}
         working_hours: {$ref: "#/components/schemas/WorkingHours"}
         bot: {const: true, description: A program and no person; absent otherwise.}
+        deactivated: {const: true, description: The account is deactivated and cannot read messages. Absent for active and removed users.}
         role: {$ref: "#/components/schemas/Role"}
         joined_at: {$ref: "#/components/schemas/Timestamp"}
         read_seq: {$ref: "#/components/schemas/Seq"}
@@ -6575,7 +6656,9 @@ components:
           description: It is not unread and rings no phone.
         mentions:
           type: array
-          description: Who is named where in the text.
+          description: |
+            The mentions in the text. `@username` or `@all` is a mention unless an ASCII letter or digit precedes it, or it is inside code (between
+            matching backticks or in a closed code fence) or an address (a URL, an email address or a package name such as `@scope/package`).
           items:
             type: object
             required: [from, to]
@@ -6716,6 +6799,7 @@ components:
           maxItems: 200
           items: {$ref: "#/components/schemas/FoundMessage"}
         next_cursor: {type: string, description: Absent on the last page.}
+        incomplete: {type: boolean, description: "True while the server is building its search index, when messages may be missing. Otherwise absent."}
     FoundMessage:
       type: object
       required: [room_id, seq, message_id, user_id, client_id, content, message_type, timestamp]

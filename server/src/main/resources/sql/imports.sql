@@ -66,7 +66,8 @@ INSERT INTO room_members (room_id, user_id, role, joined_at, read_seq)
 SELECT r.room_id, d.user_id, CASE WHEN r.room_type = 'direct' THEN 'member' ELSE d.role END,
   coalesce(d.joined_at, r.created_at), r.last_seq
 FROM rooms r, unnest(:user_ids::bigint[], :roles::text[], :joined::timestamptz[]) AS d (user_id, role, joined_at) WHERE r.room_id = :room_id
-ON CONFLICT (room_id, user_id) DO UPDATE SET left_at = NULL, role = excluded.role, read_seq = excluded.read_seq, joined_at = excluded.joined_at
+ON CONFLICT (room_id, user_id) DO UPDATE SET left_at = NULL, role = excluded.role, read_seq = excluded.read_seq, joined_at = excluded.joined_at,
+  mention_floor = NULL
 WHERE room_members.left_at IS NOT NULL
 
 -- name: join_room_of_import
@@ -88,7 +89,10 @@ WITH opened AS (UPDATE imported SET is_open = true WHERE kind = 'room' AND id = 
 UPDATE rooms SET archived_at = :now WHERE room_id = :room_id AND :archived
 
 -- name: read_on
--- Who had read everything has read this too.
+-- Members who had read everything have read the imported messages too. Imported mentions are never unread.
+WITH imported_mentions AS (
+  UPDATE mentions SET position = 0
+  WHERE room_id = :room_id AND seq IN (SELECT seq FROM imported_messages WHERE room_id = :room_id AND seq > :before))
 UPDATE room_members m SET read_seq = r.last_seq FROM rooms r
 WHERE r.room_id = :room_id AND m.room_id = r.room_id AND m.left_at IS NULL AND m.read_seq >= :before
 
@@ -107,6 +111,9 @@ INSERT INTO message_changes (room_id, seq, rev, mentions, quote_seq)
 SELECT :room_id, d.seq, r.last_rev - cardinality(:seqs::bigint[]) + d.n, d.mentions::bigint[], d.quote_seq
 FROM room r, unnest(:seqs::bigint[], :mentions::text[], :quotes::bigint[]) WITH ORDINALITY AS d (seq, mentions, quote_seq, n)
 ON CONFLICT (room_id, seq) DO UPDATE SET rev = excluded.rev, mentions = excluded.mentions, quote_seq = excluded.quote_seq
+
+-- name: read_imported_mentions
+UPDATE mentions SET position = 0 WHERE room_id = :room_id AND seq = ANY (:seqs)
 
 -- name: note_run
 INSERT INTO import_runs (run_id, state, told, report, updated_at) VALUES (:run_id, :state, :told, :report, :now)

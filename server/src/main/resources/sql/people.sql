@@ -32,7 +32,10 @@ SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at, u.email,
 FROM users u WHERE u.user_id = :user_id AND NOT u.former FOR NO KEY UPDATE OF u
 
 -- name: change_person
-UPDATE users SET email = :email, is_admin = :is_admin, deactivated = :deactivated WHERE user_id = :user_id
+-- A new shown_at makes the gateways publish the deactivation or reactivation in a `people` frame.
+UPDATE users SET email = :email, is_admin = :is_admin, deactivated = :deactivated,
+  shown_at = CASE WHEN deactivated <> :deactivated THEN clock_timestamp() ELSE shown_at END
+WHERE user_id = :user_id
 
 -- name: standings_since
 -- A full load also returns every bot, because access tokens of earlier releases do not say that their user is one.

@@ -3,12 +3,12 @@
 -- name: profiles_of_users
 -- Without a status that is over.
 SELECT u.user_id, p.reading, p.work_days, p.work_from, p.work_to, p.time_zone, p.picture_id,
-  s.status_emoji, s.status_text, s.status_until, u.is_bot
+  s.status_emoji, s.status_text, s.status_until, u.is_bot, u.deactivated AND NOT u.former
 FROM users u
 LEFT JOIN profiles p ON p.user_id = u.user_id
 LEFT JOIN LATERAL (SELECT p.status_emoji, p.status_text, p.status_until WHERE p.status_until IS NULL OR p.status_until > now()) s
   ON true
-WHERE u.user_id = ANY (:user_ids) AND (u.is_bot OR p.user_id IS NOT NULL)
+WHERE u.user_id = ANY (:user_ids) AND (u.is_bot OR u.deactivated OR p.user_id IS NOT NULL)
 
 -- name: lock_profile
 -- The user's row stands for it, as it may not be there yet.

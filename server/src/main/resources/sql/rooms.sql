@@ -95,8 +95,8 @@ SELECT room_id FROM rooms WHERE archived_at IS NOT NULL
 
 -- name: advance_reads
 -- Moves read markers forward, never past the newest message; returns those that moved, and whether that is more than the user had
--- ever read.
-UPDATE room_members m SET read_seq = least(d.seq, r.last_seq)
+-- ever read. The mentions that a marker passes stay unread.
+UPDATE room_members m SET read_seq = least(d.seq, r.last_seq), mention_floor = coalesce(m.mention_floor, m.read_seq)
 FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :seqs::bigint[]) AS d (room_id, user_id, seq)
   JOIN rooms r ON r.room_id = d.room_id
 WHERE m.room_id = d.room_id AND m.user_id = d.user_id AND m.left_at IS NULL AND m.read_seq < least(d.seq, r.last_seq)

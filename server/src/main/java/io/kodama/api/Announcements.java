@@ -3,6 +3,7 @@ package io.kodama.api;
 import io.kodama.delivery.Delivery;
 import io.kodama.delivery.RoomChange;
 import io.kodama.delivery.RoomSignal;
+import io.kodama.delivery.StateChange;
 import io.kodama.message.Role;
 import io.kodama.message.Room;
 import io.kodama.message.RoomId;
@@ -13,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,12 +77,19 @@ final class Announcements {
 
   /** Not waited for: a signal is of the moment. */
   void signal(RoomSignal signal) {
-    delivery
-        .signal(signal)
-        .exceptionally(
-            e -> {
-              LOG.atDebug().setCause(e).log("a signal was lost");
-              return null;
-            });
+    logIfLost(delivery.signal(signal));
+  }
+
+  /** Notifies the user's devices of a change of the user's private state, without waiting. */
+  void stateChanged(UserId user, StateChange.Topic topic, @Nullable RoomId room) {
+    logIfLost(delivery.stateChanged(new StateChange(user, topic, room)));
+  }
+
+  private static void logIfLost(CompletionStage<Void> published) {
+    published.exceptionally(
+        e -> {
+          LOG.atDebug().setCause(e).log("a signal was lost");
+          return null;
+        });
   }
 }

@@ -16,6 +16,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -55,6 +56,21 @@ public final class Api {
       Executor virtualThreads,
       LongSupplier ids,
       InstantSource clock) {
+    this(ports, auth, settings, facts, virtualThreads, ids, clock, EncodedAnswer.LINGER);
+  }
+
+  /**
+   * @param linger see {@link EncodedAnswer#LINGER}
+   */
+  Api(
+      ApiPorts ports,
+      ApiAuth auth,
+      ApiSettings settings,
+      ServerFacts facts,
+      Executor virtualThreads,
+      LongSupplier ids,
+      InstantSource clock,
+      Duration linger) {
     Authentication authentication =
         new Authentication(auth.tokens(), auth.apiKeys(), ports.users());
     this.front =
@@ -62,7 +78,8 @@ public final class Api {
             authentication,
             new ClientAddress(settings.trustedProxy()),
             virtualThreads,
-            settings.maxRequests());
+            settings.maxRequests(),
+            linger);
     this.crossOrigin = new CrossOrigin(settings.origins());
     Limits limits =
         new Limits(ports.limiter(), settings.login(), settings.rooms(), settings.messages());
@@ -71,8 +88,7 @@ public final class Api {
     RoomNews news =
         new RoomNews(ports.rooms()::find, announcements::changed, virtualThreads, Thread::sleep);
     RoomAccess access = new RoomAccess(ports.rooms());
-    RoomViews views =
-        new RoomViews(ports.users(), ports.profiles(), ports.rooms(), ports.messages());
+    RoomViews views = new RoomViews(ports);
     TeamRules rules = ports.people().rules();
     Changes changes = new Changes(ports.changes(), announcements, limits, rules, clock);
     Arrivals arrivals = new Arrivals(ports.rooms(), announcements, news);
@@ -137,12 +153,13 @@ public final class Api {
     endpoints.addAll(new ProgramRoutes(ports, access, sending, changes, limits, clock).endpoints());
     endpoints.addAll(
         new BotRoutes(ports.people().bots(), ports.rooms(), arrivals, clock).endpoints());
-    endpoints.addAll(new ReadRoutes(ports.rooms(), access, announcements).endpoints());
+    endpoints.addAll(new ReadRoutes(ports, access, announcements).endpoints());
     endpoints.addAll(new ChangeRoutes(ports.changes(), changes, access).endpoints());
     endpoints.addAll(new ReactionRoutes(ports, changes, access).endpoints());
     endpoints.addAll(new HistoryRoutes(ports, access, facts).endpoints());
-    endpoints.addAll(new ThreadRoutes(ports, access, limits).endpoints());
-    endpoints.addAll(new SavedRoutes(ports.saved(), ports.changes(), limits).endpoints());
+    endpoints.addAll(new ThreadRoutes(ports, access, limits, announcements).endpoints());
+    endpoints.addAll(
+        new SavedRoutes(ports.saved(), ports.changes(), limits, announcements).endpoints());
     endpoints.addAll(new MentionRoutes(ports.mentions(), ports.changes()).endpoints());
     endpoints.addAll(new SearchRoutes(ports.finder(), ports.changes(), clock).endpoints());
     endpoints.addAll(new FileRoutes(ports.files(), access, rules).endpoints());
@@ -152,7 +169,7 @@ public final class Api {
     endpoints.addAll(new EmojiRoutes(ports.emoji(), rules, limits, clock).endpoints());
     endpoints.addAll(new SyncRoutes(ports.cursors()).endpoints());
     endpoints.addAll(new DeviceRoutes(ports.devices(), settings.push(), clock).endpoints());
-    endpoints.addAll(new NotificationRoutes(ports.devices()).endpoints());
+    endpoints.addAll(new NotificationRoutes(ports.devices(), announcements).endpoints());
     endpoints.addAll(new StatsRoutes(ports.rooms(), ports.presence(), facts, clock).endpoints());
     endpoints.addAll(
         new ListenerRoutes(ports.people().listeners(), access, ids, clock).endpoints());

@@ -13,6 +13,7 @@ import io.kodama.store.DeviceStore;
 import io.kodama.store.EmojiStore;
 import io.kodama.store.ExternalIdStore;
 import io.kodama.store.HoldStore;
+import io.kodama.store.MemberStateStore;
 import io.kodama.store.MentionStore;
 import io.kodama.store.MessageStore;
 import io.kodama.store.ProfileStore;
@@ -35,6 +36,7 @@ public record ApiPorts(
     CursorStore cursors,
     SavedStore saved,
     MentionStore mentions,
+    MemberStateStore memberStates,
     ThreadStore threads,
     DeviceStore devices,
     RetentionStore retention,

@@ -44,6 +44,7 @@ final class BodyStream extends InputStream {
   // of the event loop
   private boolean isWhole;
   private boolean isTaking;
+  private final FormFileName sentName = new FormFileName();
 
   /** The part of a form that is read. */
   private @Nullable ReadStream<Buffer> file;
@@ -107,7 +108,9 @@ final class BodyStream extends InputStream {
       gate.open(Integer.MAX_VALUE); // until its file begins
       request.setExpectMultipart(true);
       request.uploadHandler(this::file);
-      request.endHandler(end -> name.complete(null)); // in case there was no file
+      request.handler(sentName::append);
+      // In case there was no file. Queued behind the task that completes the name.
+      request.endHandler(end -> context.runOnContext(run -> name.complete(null)));
       request.resume();
     } else {
       request.handler(this::arrivedBefore);
@@ -148,7 +151,8 @@ final class BodyStream extends InputStream {
       upload.handler(dropped -> {});
       return;
     }
-    name.complete(upload.filename());
+    // Vert.x passes a chunk to the form decoder first, and to the request's handler afterwards.
+    context.runOnContext(run -> name.complete(sentName.restore(upload.filename())));
     listen(upload);
   }
 

@@ -29,7 +29,7 @@ record EncodedAnswer(Answer answer, @Nullable Buffer body, boolean gzipped) {
   private static final int WORTH_COMPRESSING = 1400;
 
   /** How long the rest of an unwanted body is taken in after the answer. */
-  private static final Duration LINGER = Duration.ofSeconds(5);
+  static final Duration LINGER = Duration.ofSeconds(5);
 
   /**
    * Longer texts are compressed for who takes that: a list of rooms becomes a fifth, which a phone
@@ -56,11 +56,15 @@ record EncodedAnswer(Answer answer, @Nullable Buffer body, boolean gzipped) {
 
   /** Event loop; for short answers. */
   static void write(HttpServerRequest request, Answer answer) {
-    of(answer, request).write(request);
+    of(answer, request).write(request, LINGER);
   }
 
-  /** Event loop. */
-  void write(HttpServerRequest request) {
+  /**
+   * Event loop.
+   *
+   * @param linger see {@link #LINGER}
+   */
+  void write(HttpServerRequest request, Duration linger) {
     HttpServerResponse response = request.response();
     if (response.ended() || response.closed()) {
       return;
@@ -85,7 +89,7 @@ record EncodedAnswer(Answer answer, @Nullable Buffer body, boolean gzipped) {
       }
       response.end(body);
     }
-    throwAwayTheRest(request);
+    throwAwayTheRest(request, linger);
   }
 
   /**
@@ -114,12 +118,12 @@ record EncodedAnswer(Answer answer, @Nullable Buffer body, boolean gzipped) {
    * What still comes of a body that nobody wants is read and dropped, so that its sender gets to
    * the answer; a sender that goes on for long is cut off.
    */
-  private static void throwAwayTheRest(HttpServerRequest request) {
+  private static void throwAwayTheRest(HttpServerRequest request, Duration linger) {
     if (request.isEnded()) {
       return;
     }
     Vertx vertx = Vertx.currentContext().owner();
-    long timer = vertx.setTimer(LINGER.toMillis(), fired -> request.connection().close());
+    long timer = vertx.setTimer(linger.toMillis(), fired -> request.connection().close());
     request.handler(dropped -> {});
     request.endHandler(end -> vertx.cancelTimer(timer));
     request.exceptionHandler(cut -> vertx.cancelTimer(timer));

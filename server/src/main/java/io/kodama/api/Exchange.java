@@ -6,6 +6,7 @@ import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A request under way.
  *
  * @param gate that holds back a body which its handler reads itself
+ * @param linger see {@link EncodedAnswer#LINGER}
  */
 record Exchange(
     Context context,
@@ -24,7 +26,8 @@ record Exchange(
     String address,
     String server,
     Endpoint endpoint,
-    @Nullable BodyGate gate) {
+    @Nullable BodyGate gate,
+    Duration linger) {
 
   /** What the client says it is. */
   String client() {
@@ -89,7 +92,7 @@ record Exchange(
           if (gate != null) {
             gate.leave(); // the rest is the answer's to decide about
           }
-          answer.write(request);
+          answer.write(request, linger);
         });
   }
 }

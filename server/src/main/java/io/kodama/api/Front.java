@@ -45,6 +45,7 @@ final class Front {
   private final Authentication authentication;
   private final ClientAddress addresses;
   private final Executor virtualThreads;
+  private final Duration linger;
   private final Semaphore slots;
 
   /** Large bodies of users under way; each has a slot besides. */
@@ -60,10 +61,12 @@ final class Front {
       Authentication authentication,
       ClientAddress addresses,
       Executor virtualThreads,
-      int maxRequests) {
+      int maxRequests,
+      Duration linger) {
     this.authentication = authentication;
     this.addresses = addresses;
     this.virtualThreads = virtualThreads;
+    this.linger = linger;
     this.slots = new Semaphore(maxRequests);
     this.requestsPerUser = new UserLimit(maxRequests - maxRequests / 4, "requests");
   }
@@ -89,14 +92,17 @@ final class Front {
             addresses.of(request),
             addresses.serverOf(request),
             endpoint,
-            endpoint.isStreamed() ? BodyGate.of(request) : null);
+            endpoint.isStreamed() ? BodyGate.of(request) : null,
+            linger);
     if (endpoint.takesMuch()) {
       request.pause();
       start(exchange, null);
     } else {
       BodyReader.read(request, endpoint.maxBody(), context)
           .onSuccess(body -> start(exchange, body))
-          .onFailure(failure -> EncodedAnswer.write(request, answerTo(failure, endpoint)));
+          .onFailure(
+              failure ->
+                  EncodedAnswer.of(answerTo(failure, endpoint), request).write(request, linger));
     }
   }
 

@@ -4,6 +4,7 @@ import static io.kodama.api.Permission.USER_READ;
 import static io.kodama.api.Permission.USER_WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.delivery.StateChange.Topic;
 import io.kodama.message.Notify;
 import io.kodama.store.DeviceStore;
 import io.kodama.store.DeviceStore.QuietHours;
@@ -28,9 +29,11 @@ final class NotificationRoutes {
   private static final Pattern TIME = Pattern.compile("([01][0-9]|2[0-3]):[0-5][0-9]");
 
   private final DeviceStore devices;
+  private final Announcements announcements;
 
-  NotificationRoutes(DeviceStore devices) {
+  NotificationRoutes(DeviceStore devices, Announcements announcements) {
     this.devices = devices;
+    this.announcements = announcements;
   }
 
   List<Endpoint> endpoints() {
@@ -81,7 +84,13 @@ final class NotificationRoutes {
     }
   }
 
-  record OfRoom(@Nullable String level, @Nullable Instant mutedUntil) {}
+  record OfRoom(@Nullable String level, @Nullable Instant mutedUntil) {
+
+    static OfRoom of(RoomWishes wishes) {
+      Notify level = wishes.level();
+      return new OfRoom(level == null ? null : word(level), wishes.mutedUntil());
+    }
+  }
 
   record SetOfRoom(@Nullable String level, @Nullable String mutedUntil) {}
 
@@ -96,14 +105,14 @@ final class NotificationRoutes {
         call.userId(),
         new Wishes(
             level(Fields.required(body.level(), "level")), quiet == null ? null : quiet.hours()));
+    announcements.stateChanged(call.userId(), Topic.SETTINGS, null);
     return Answer.done();
   }
 
   private Answer ofRoom(Call call) {
     RoomWishes wishes =
         devices.roomWishes(call.roomInPath(), call.userId()).orElseThrow(RoomAccess::absent);
-    Notify level = wishes.level();
-    return Answer.ok(new OfRoom(level == null ? null : word(level), wishes.mutedUntil()));
+    return Answer.ok(OfRoom.of(wishes));
   }
 
   private Answer setOfRoom(Call call) {
@@ -115,6 +124,7 @@ final class NotificationRoutes {
     if (!devices.setRoomWishes(call.roomInPath(), call.userId(), wishes)) {
       throw RoomAccess.absent();
     }
+    announcements.stateChanged(call.userId(), Topic.ROOM_SETTINGS, call.roomInPath());
     return Answer.done();
   }
 

@@ -3,7 +3,9 @@ package io.kodama.api;
 import static io.kodama.api.Permission.WRITE;
 
 import io.kodama.delivery.RoomSignal;
+import io.kodama.delivery.StateChange.Topic;
 import io.kodama.message.RoomId;
+import io.kodama.store.MemberStateStore;
 import io.kodama.store.RoomStore;
 import io.kodama.store.RoomStore.Membership;
 import io.kodama.store.RoomStore.MovedMark;
@@ -14,12 +16,16 @@ import org.jspecify.annotations.Nullable;
 /** How far the caller has read. */
 final class ReadRoutes {
 
+  private static final int MAX_SEQS = 200;
+
   private final RoomStore rooms;
+  private final MemberStateStore states;
   private final RoomAccess access;
   private final Announcements announcements;
 
-  ReadRoutes(RoomStore rooms, RoomAccess access, Announcements announcements) {
-    this.rooms = rooms;
+  ReadRoutes(ApiPorts ports, RoomAccess access, Announcements announcements) {
+    this.rooms = ports.rooms();
+    this.states = ports.memberStates();
     this.access = access;
     this.announcements = announcements;
   }
@@ -27,10 +33,13 @@ final class ReadRoutes {
   List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("POST", "/rooms/:room_id/read", WRITE, this::read),
-        Endpoint.of("POST", "/rooms/:room_id/unread", WRITE, this::unread));
+        Endpoint.of("POST", "/rooms/:room_id/unread", WRITE, this::unread),
+        Endpoint.of("POST", "/rooms/:room_id/mentions/read", WRITE, this::readMentions));
   }
 
   record Mark(@Nullable Long seq) {}
+
+  record SeenMentions(@Nullable List<@Nullable Long> seqs, @Nullable Boolean all) {}
 
   private Answer read(Call call) {
     ReadMark mark = mark(call);
@@ -45,11 +54,32 @@ final class ReadRoutes {
   private Answer unread(Call call) {
     ReadMark mark = mark(call);
     access.member(mark.roomId(), mark.userId());
+    states.unreadMentions(mark.roomId(), mark.userId(), mark.seq());
     if (rooms.markUnread(mark)) {
       Membership now = access.member(mark.roomId(), mark.userId());
       announcements.signal(
           new RoomSignal.MarkedUnread(mark.roomId(), mark.userId(), now.readSeq(), now.unread()));
     }
+    announcements.stateChanged(mark.userId(), Topic.MENTIONS, mark.roomId());
+    return Answer.done();
+  }
+
+  private Answer readMentions(Call call) {
+    RoomId room = call.roomInPath();
+    SeenMentions body = call.body(SeenMentions.class);
+    boolean all = Boolean.TRUE.equals(body.all());
+    List<@Nullable Long> given = body.seqs() == null ? List.of() : body.seqs();
+    if (all == (body.seqs() != null) || given.size() > MAX_SEQS) {
+      throw Problem.invalid("send either seqs, a list of at most " + MAX_SEQS + ", or all: true");
+    }
+    List<Long> seqs = given.stream().map(seq -> Fields.seq(seq, "seqs")).toList();
+    access.member(room, call.userId());
+    if (all) {
+      states.readAllMentions(room, call.userId());
+    } else {
+      states.readMentions(room, call.userId(), seqs);
+    }
+    announcements.stateChanged(call.userId(), Topic.MENTIONS, room);
     return Answer.done();
   }
 

@@ -113,7 +113,7 @@ final class RoomRoutes {
     Slice<RoomSummary> slice =
         rooms.roomsOf(
             call.userId(), text == null ? "" : text, call.text("cursor"), call.limit(500, 100));
-    return Answer.ok(new Page(views.page(slice.items()), slice.nextCursor()));
+    return Answer.ok(new Page(views.page(call.userId(), slice.items()), slice.nextCursor()));
   }
 
   private Answer one(Call call) {

@@ -9,6 +9,8 @@ import io.kodama.message.Room;
 import io.kodama.message.RoomId;
 import io.kodama.message.RoomType;
 import io.kodama.message.UserId;
+import io.kodama.store.MemberStateStore;
+import io.kodama.store.MemberStateStore.MemberState;
 import io.kodama.store.MessageStore;
 import io.kodama.store.PageRange;
 import io.kodama.store.Profile;
@@ -35,12 +37,14 @@ final class RoomViews {
   private final ProfileStore profiles;
   private final RoomStore rooms;
   private final MessageStore messages;
+  private final MemberStateStore states;
 
-  RoomViews(UserStore users, ProfileStore profiles, RoomStore rooms, MessageStore messages) {
-    this.users = users;
-    this.profiles = profiles;
-    this.rooms = rooms;
-    this.messages = messages;
+  RoomViews(ApiPorts ports) {
+    this.users = ports.users();
+    this.profiles = ports.profiles();
+    this.rooms = ports.rooms();
+    this.messages = ports.messages();
+    this.states = ports.memberStates();
   }
 
   /**
@@ -50,6 +54,7 @@ final class RoomViews {
    * @param archived whether it is only there to be read
    * @param eventsFrom who publishes live events there
    * @param peer the other one in a direct room
+   * @param state null if the caller is not a member
    */
   record RoomView(
       RoomId roomId,
@@ -65,9 +70,10 @@ final class RoomViews {
       Instant createdAt,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean archived,
       EventsFrom eventsFrom,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UserView peer) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UserView peer,
+      @JsonUnwrapped @Nullable MemberStateView state) {
 
-    private RoomView withoutLastMessage() {
+    private RoomView withoutMessages() {
       return new RoomView(
           roomId,
           roomType,
@@ -82,7 +88,8 @@ final class RoomViews {
           createdAt,
           archived,
           eventsFrom,
-          peer);
+          peer,
+          null);
     }
   }
 
@@ -122,7 +129,7 @@ final class RoomViews {
   }
 
   /** A page of the caller's rooms; the peers of all direct ones are read at once. */
-  List<RoomView> page(List<RoomSummary> summaries) {
+  List<RoomView> page(UserId caller, List<RoomSummary> summaries) {
     List<UserId> peerIds =
         summaries.stream()
             .map(RoomSummary::directPeer)
@@ -133,8 +140,9 @@ final class RoomViews {
     if (!peerIds.isEmpty()) {
       users(users.findAll(peerIds)).forEach(peer -> peers.put(peer.userId(), peer));
     }
-    Map<RoomId, EventsFrom> publishers =
-        rooms.publishers(summaries.stream().map(summary -> summary.room().roomId()).toList());
+    List<RoomId> roomIds = summaries.stream().map(summary -> summary.room().roomId()).toList();
+    Map<RoomId, EventsFrom> publishers = rooms.publishers(roomIds);
+    Map<RoomId, MemberState> state = states.states(caller, roomIds);
     return summaries.stream()
         .map(
             room ->
@@ -146,14 +154,18 @@ final class RoomViews {
                     room.readSeq(),
                     room.unread(),
                     room.lastMessage(),
-                    room.directPeer() == null ? null : peers.get(room.directPeer())))
+                    room.directPeer() == null ? null : peers.get(room.directPeer()),
+                    state.get(room.room().roomId())))
         .toList();
   }
 
-  /** One room, in the response to a change. Without the read right it has no last message. */
+  /**
+   * One room, in the response to a change. Without the read right it has no last message and no
+   * unread state.
+   */
   RoomView afterChange(Membership place, Caller.Person caller) {
     RoomView view = of(place);
-    return caller.mayRead() ? view : view.withoutLastMessage();
+    return caller.mayRead() ? view : view.withoutMessages();
   }
 
   /** One room, for a member. */
@@ -161,8 +173,16 @@ final class RoomViews {
     Room room = place.room();
     Message last = room.lastSeq() == 0 ? null : lastShown(room);
     UserView peer = room.type() == RoomType.DIRECT ? peer(room.roomId(), place.userId()) : null;
+    MemberState state = states.states(place.userId(), List.of(room.roomId())).get(room.roomId());
     return view(
-        room, rooms.publishers(room), place.role(), place.readSeq(), place.unread(), last, peer);
+        room,
+        rooms.publishers(room),
+        place.role(),
+        place.readSeq(),
+        place.unread(),
+        last,
+        peer,
+        state);
   }
 
   private @Nullable Message lastShown(Room room) {
@@ -179,7 +199,7 @@ final class RoomViews {
 
   /** One channel, for somebody who is not a member. */
   RoomView ofChannel(Room channel) {
-    return view(channel, rooms.publishers(channel), null, 0, 0, null, null);
+    return view(channel, rooms.publishers(channel), null, 0, 0, null, null, null);
   }
 
   private @Nullable UserView peer(RoomId room, UserId self) {
@@ -198,7 +218,8 @@ final class RoomViews {
       long readSeq,
       long unread,
       @Nullable Message lastMessage,
-      @Nullable UserView peer) {
+      @Nullable UserView peer,
+      @Nullable MemberState state) {
     return new RoomView(
         room.roomId(),
         room.type(),
@@ -213,6 +234,7 @@ final class RoomViews {
         room.createdAt(),
         room.archived(),
         eventsFrom,
-        peer);
+        peer,
+        MemberStateView.of(state));
   }
 }

@@ -4,6 +4,7 @@ import static io.kodama.api.Permission.READ;
 import static io.kodama.api.Permission.WRITE;
 
 import io.kodama.api.Problem.Code;
+import io.kodama.delivery.StateChange.Topic;
 import io.kodama.message.MessageId;
 import io.kodama.store.ChangeStore;
 import io.kodama.store.SavedStore;
@@ -17,11 +18,13 @@ final class SavedRoutes {
   private final SavedStore store;
   private final ChangeStore changes;
   private final Limits limits;
+  private final Announcements announcements;
 
-  SavedRoutes(SavedStore store, ChangeStore changes, Limits limits) {
+  SavedRoutes(SavedStore store, ChangeStore changes, Limits limits, Announcements announcements) {
     this.store = store;
     this.changes = changes;
     this.limits = limits;
+    this.announcements = announcements;
   }
 
   List<Endpoint> endpoints() {
@@ -43,7 +46,7 @@ final class SavedRoutes {
     MessageId message = message(call);
     limits.changeBy(call.userId());
     return switch (store.save(call.userId(), message)) {
-      case DONE -> Answer.done();
+      case DONE -> changed(call);
       case DELETED -> throw Problem.of(Code.DELETED, "the message was deleted");
       case NO_MESSAGE -> throw Problem.notFound("message");
     };
@@ -55,6 +58,11 @@ final class SavedRoutes {
     if (!store.unsave(call.userId(), message)) {
       throw Problem.notFound("message");
     }
+    return changed(call);
+  }
+
+  private Answer changed(Call call) {
+    announcements.stateChanged(call.userId(), Topic.SAVED, null);
     return Answer.done();
   }
 

@@ -4,6 +4,7 @@ import static io.kodama.api.Permission.READ;
 import static io.kodama.api.Permission.WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.delivery.StateChange.Topic;
 import io.kodama.message.Message;
 import io.kodama.message.RoomId;
 import io.kodama.protocol.PageSize;
@@ -22,12 +23,14 @@ final class ThreadRoutes {
   private final ChangeStore changes;
   private final RoomAccess access;
   private final Limits limits;
+  private final Announcements announcements;
 
-  ThreadRoutes(ApiPorts ports, RoomAccess access, Limits limits) {
+  ThreadRoutes(ApiPorts ports, RoomAccess access, Limits limits, Announcements announcements) {
     this.store = ports.threads();
     this.changes = ports.changes();
     this.access = access;
     this.limits = limits;
+    this.announcements = announcements;
   }
 
   List<Endpoint> endpoints() {
@@ -68,20 +71,21 @@ final class ThreadRoutes {
     RoomId room = call.roomInPath();
     long seq = Fields.seq(call.body(Read.class).seq(), "seq");
     access.member(room, call.userId());
-    return done(store.read(room, call.seqInPath(), call.userId(), seq));
+    return done(call, store.read(room, call.seqInPath(), call.userId(), seq));
   }
 
   private Answer follow(Call call, boolean follows) {
     RoomId room = call.roomInPath();
     limits.changeBy(call.userId());
     access.member(room, call.userId());
-    return done(store.follow(room, call.seqInPath(), call.userId(), follows));
+    return done(call, store.follow(room, call.seqInPath(), call.userId(), follows));
   }
 
-  private static Answer done(boolean found) {
+  private Answer done(Call call, boolean found) {
     if (!found) {
       throw Problem.notFound("message");
     }
+    announcements.stateChanged(call.userId(), Topic.THREADS, call.roomInPath());
     return Answer.done();
   }
 }

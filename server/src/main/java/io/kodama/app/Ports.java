@@ -108,6 +108,7 @@ interface Ports extends AutoCloseable {
         stores().cursors(),
         stores().saved(),
         stores().mentions(),
+        stores().memberStates(),
         stores().threads(),
         stores().devices(),
         stores().retention(),

@@ -25,6 +25,7 @@ import io.kodama.store.ImportStore;
 import io.kodama.store.InviteStore;
 import io.kodama.store.LetterStore;
 import io.kodama.store.ListenerStore;
+import io.kodama.store.MemberStateStore;
 import io.kodama.store.MentionStore;
 import io.kodama.store.MessageStore;
 import io.kodama.store.NoticeStore;
@@ -70,6 +71,7 @@ import io.kodama.store.postgres.PostgresImportStore;
 import io.kodama.store.postgres.PostgresInviteStore;
 import io.kodama.store.postgres.PostgresLetterStore;
 import io.kodama.store.postgres.PostgresListenerStore;
+import io.kodama.store.postgres.PostgresMemberStateStore;
 import io.kodama.store.postgres.PostgresMentionStore;
 import io.kodama.store.postgres.PostgresMessageStore;
 import io.kodama.store.postgres.PostgresNoticeStore;
@@ -108,6 +110,7 @@ public record Stores(
     CursorStore cursors,
     SavedStore saved,
     MentionStore mentions,
+    MemberStateStore memberStates,
     ThreadStore threads,
     FileStore files,
     FileFigureStore fileFigures,
@@ -192,6 +195,7 @@ public record Stores(
         new PostgresCursorStore(database),
         new PostgresSavedStore(database),
         new PostgresMentionStore(database),
+        new PostgresMemberStateStore(database),
         new PostgresThreadStore(database),
         new PostgresFileStore(database),
         new PostgresFileFigureStore(database),

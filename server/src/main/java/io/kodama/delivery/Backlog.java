@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,7 @@ public final class Backlog implements AutoCloseable {
   private final BackgroundJob job = new BackgroundJob("delivery");
   private final Receiver receiver;
   private final long maxBytes;
+  private final LongSupplier nanoTime;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final Deque<Waiting> queue = new ArrayDeque<>();
@@ -51,17 +53,19 @@ public final class Backlog implements AutoCloseable {
 
   private boolean lossOwed;
   private long lossSinceNanos;
-  private long lossToldNanos = System.nanoTime() - LOSS_PAUSE.toNanos();
+  private long lossToldNanos;
   private boolean closed;
 
-  private Backlog(Receiver receiver, long maxBytes) {
+  private Backlog(Receiver receiver, long maxBytes, LongSupplier nanoTime) {
     this.receiver = receiver;
     this.maxBytes = maxBytes;
+    this.nanoTime = nanoTime;
+    this.lossToldNanos = nanoTime.getAsLong() - LOSS_PAUSE.toNanos();
   }
 
   /** Starts the thread. */
-  public static Backlog start(Receiver receiver, long maxBytes) {
-    Backlog backlog = new Backlog(receiver, maxBytes);
+  public static Backlog start(Receiver receiver, long maxBytes, LongSupplier nanoTime) {
+    Backlog backlog = new Backlog(receiver, maxBytes, nanoTime);
     Thread.ofPlatform().name("delivery").daemon().start(backlog::run);
     return backlog;
   }
@@ -136,7 +140,7 @@ public final class Backlog implements AutoCloseable {
   private void owe() {
     if (!lossOwed) {
       lossOwed = true;
-      lossSinceNanos = System.nanoTime();
+      lossSinceNanos = nanoTime.getAsLong();
       changed.signal();
     }
   }
@@ -195,7 +199,7 @@ public final class Backlog implements AutoCloseable {
           changed.await();
           continue;
         }
-        long now = System.nanoTime();
+        long now = nanoTime.getAsLong();
         long pause = LOSS_PAUSE.toNanos() - (now - lossToldNanos);
         if (lossOwed && pause <= 0 && (queue.isEmpty() || isOverdue(now))) {
           lossOwed = false;

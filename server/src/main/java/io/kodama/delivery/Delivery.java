@@ -29,6 +29,9 @@ public interface Delivery extends AutoCloseable {
    */
   CompletionStage<Void> changed(RoomChange change);
 
+  /** Publishes a change of a user's private state to every live gateway. */
+  CompletionStage<Void> stateChanged(StateChange change);
+
   /** A word to one gateway about one of its connections. */
   CompletionStage<Void> direct(String gatewayId, Directive directive);
 

@@ -55,6 +55,8 @@ public interface DeliveryInbox extends AutoCloseable {
      */
     CompletionStage<Void> onChange(RoomChange change);
 
+    void onStateChange(StateChange change);
+
     void onDirective(Directive directive);
 
     /**

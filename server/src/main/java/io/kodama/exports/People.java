@@ -31,7 +31,7 @@ final class People {
     }
   }
 
-  /** The API shows members neither email addresses nor who is an administrator or deactivated. */
+  /** A member's export omits email addresses, and who is an administrator or deactivated. */
   private Account visible(Account account) {
     return scope != Scope.MEMBER
         ? account

@@ -18,8 +18,6 @@ import java.util.stream.Collectors;
  */
 final class Appearances implements AutoCloseable {
 
-  private static final Duration PERIOD = Duration.ofMillis(500);
-
   /** Longer than a change takes to be committed. */
   private static final Duration OVERLAP = Duration.ofSeconds(10);
 
@@ -27,13 +25,14 @@ final class Appearances implements AutoCloseable {
 
   private final Connections connections;
   private final ProfileStore profiles;
-  private final PeriodicTask looking = new PeriodicTask("appearances", PERIOD, this::look);
+  private final PeriodicTask looking;
   private Map<UserId, Instant> told = Map.of();
   private long lookedNanos = System.nanoTime();
 
-  Appearances(Connections connections, ProfileStore profiles) {
+  Appearances(Connections connections, ProfileStore profiles, Duration period) {
     this.connections = connections;
     this.profiles = profiles;
+    this.looking = new PeriodicTask("appearances", period, this::look);
   }
 
   void start() {

@@ -14,15 +14,14 @@ import java.util.Set;
  */
 final class Archive implements AutoCloseable {
 
-  private static final Duration PERIOD = Duration.ofSeconds(5);
-
   private final RoomStore store;
-  private final PeriodicTask looking = new PeriodicTask("archive", PERIOD, this::look);
+  private final PeriodicTask looking;
   private volatile Set<RoomId> rooms = Set.of();
   private long heard;
 
-  Archive(RoomStore store) {
+  Archive(RoomStore store, Duration period) {
     this.store = store;
+    this.looking = new PeriodicTask("archive", period, this::look);
   }
 
   void start() {

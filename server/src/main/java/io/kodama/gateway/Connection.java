@@ -1,5 +1,6 @@
 package io.kodama.gateway;
 
+import io.kodama.delivery.StateChange;
 import io.kodama.gateway.ConnectionState.AwaitingHello;
 import io.kodama.gateway.ConnectionState.Closing;
 import io.kodama.gateway.ConnectionState.Identity;
@@ -17,6 +18,7 @@ import io.kodama.protocol.ClientFrame;
 import io.kodama.protocol.ClientFrameParser;
 import io.kodama.protocol.CloseCode;
 import io.kodama.protocol.ErrorCode;
+import io.kodama.protocol.Feature;
 import io.kodama.protocol.ServerFrames;
 import io.kodama.protocol.ServerFrames.Subject;
 import io.netty.buffer.ByteBuf;
@@ -35,6 +37,7 @@ import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,6 +88,10 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
 
   private boolean hearsChanges;
   private boolean hearsPeople;
+
+  /** Set by the first {@code hello}. */
+  private volatile List<Feature> features = List.of();
+
   private Leave leave = Leave.NO;
 
   /** Messages that were sent and have no answer yet. */
@@ -103,7 +110,7 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
     this.writeQueue = new WriteQueue(handlers.config().outboxBytes());
     this.allowance = new Allowance(handlers.config());
     this.seats = new Seats(this, shard, handlers.feeds());
-    this.silence = new Silence(handlers.config().heartbeat(), LoopShard.TICK, id);
+    this.silence = new Silence(handlers.config().heartbeat(), shard.tickPeriod(), id);
     this.backpressure = new Backpressure(channel);
     this.sending = new Line(shard::execute);
     this.state = new AwaitingHello(System.nanoTime() + handlers.config().helloTimeout().toNanos());
@@ -321,6 +328,7 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
     }
     hearsChanges = hello.changes();
     hearsPeople = hello.people();
+    features = hello.features();
     state = new Joining(System.nanoTime() + JOIN_TIMEOUT.toNanos());
     handlers.joiner().join(this, hello);
   }
@@ -360,7 +368,7 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
     channel.config().setAutoRead(true);
     state = new Open(joined.identity());
     joined.rooms().forEach(room -> seats.take(room.feed(), room.stored()));
-    send(ServerFrames.welcome(handlers.joiner().welcome(joined, seats::told)));
+    send(ServerFrames.welcome(handlers.joiner().welcome(joined, seats::told, features)));
     joining.changes().forEach(Runnable::run);
     joining.early().forEach(Runnable::run);
     return true;
@@ -387,6 +395,11 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
     return hearsChanges;
   }
 
+  /** Returns the accepted features. Any thread. */
+  List<Feature> features() {
+    return features;
+  }
+
   boolean isIn(RoomId room) {
     return seats.has(room);
   }
@@ -402,6 +415,21 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
   void tellOfPeople(byte[] frame) {
     if (hearsPeople && state instanceof Open) {
       send(frame);
+    }
+  }
+
+  /**
+   * Sends a {@code state} frame if the client requested them. Any thread. Before the welcome it is
+   * not needed, because the client fetches its state after the welcome.
+   */
+  void sendState(StateChange.Topic topic, @Nullable RoomId room) {
+    if (features.contains(Feature.STATE)) {
+      shard.execute(
+          () -> {
+            if (state instanceof Open) {
+              send(ServerFrames.state(topic.wireName(), room));
+            }
+          });
     }
   }
 
@@ -490,7 +518,7 @@ final class Connection extends SimpleChannelInboundHandler<WebSocketFrame> imple
 
   // --- time
 
-  /** Called every {@link LoopShard#TICK}. */
+  /** Called by {@link LoopShard#tick()}. */
   void tick(long now, Instant time) {
     switch (state) {
       case AwaitingHello(long deadline) -> {

@@ -5,6 +5,7 @@ import io.kodama.protocol.CloseCode;
 import io.kodama.runtime.BackgroundJob;
 import io.kodama.telemetry.Metrics;
 import io.netty.channel.EventLoop;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
@@ -23,6 +24,7 @@ final class Connections {
 
   private final BackgroundJob job = new BackgroundJob("connection-timers");
   private final int maximum;
+  private final Duration tick;
   private final InstantSource clock;
   private final Metrics metrics;
   private final AtomicInteger open = new AtomicInteger();
@@ -33,9 +35,11 @@ final class Connections {
 
   /**
    * @param maximum most sockets at once
+   * @param tick see {@link Periods#tick}
    */
-  Connections(int maximum, InstantSource clock, Metrics metrics) {
+  Connections(int maximum, Duration tick, InstantSource clock, Metrics metrics) {
     this.maximum = maximum;
+    this.tick = tick;
     this.clock = clock;
     this.metrics = metrics;
   }
@@ -59,7 +63,7 @@ final class Connections {
   }
 
   LoopShard shard(EventLoop loop) {
-    return shards.computeIfAbsent(loop, l -> new LoopShard(l, clock, metrics, job));
+    return shards.computeIfAbsent(loop, l -> new LoopShard(l, tick, clock, metrics, job));
   }
 
   void began(Connection connection) {

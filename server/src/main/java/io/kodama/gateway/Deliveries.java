@@ -4,6 +4,7 @@ import io.kodama.delivery.DeliveryInbox.Receiver;
 import io.kodama.delivery.Directive;
 import io.kodama.delivery.RoomChange;
 import io.kodama.delivery.RoomSignal;
+import io.kodama.delivery.StateChange;
 import io.kodama.intake.Outcome.Reason;
 import io.kodama.intake.QueueDelay;
 import io.kodama.message.Message;
@@ -84,6 +85,13 @@ final class Deliveries implements Receiver {
   @Override
   public CompletionStage<Void> onChange(RoomChange change) {
     return changes.apply(change);
+  }
+
+  @Override
+  public void onStateChange(StateChange change) {
+    for (Connection connection : connections.of(change.userId())) {
+      connection.sendState(change.topic(), change.roomId());
+    }
   }
 
   @Override

@@ -15,8 +15,6 @@ import java.util.Set;
  */
 final class Departures implements AutoCloseable {
 
-  private static final Duration PERIOD = Duration.ofSeconds(1);
-
   /** More than servers' clocks differ, and than the store is away without anybody noticing. */
   private static final Duration WINDOW = Duration.ofMinutes(2);
 
@@ -24,14 +22,20 @@ final class Departures implements AutoCloseable {
   private final RoomChanges changes;
   private final RoomStore rooms;
   private final InstantSource clock;
-  private final PeriodicTask looking = new PeriodicTask("departures", PERIOD, this::look);
+  private final PeriodicTask looking;
   private Set<Departure> known = Set.of();
 
-  Departures(Connections connections, RoomChanges changes, RoomStore rooms, InstantSource clock) {
+  Departures(
+      Connections connections,
+      RoomChanges changes,
+      RoomStore rooms,
+      InstantSource clock,
+      Duration period) {
     this.connections = connections;
     this.changes = changes;
     this.rooms = rooms;
     this.clock = clock;
+    this.looking = new PeriodicTask("departures", period, this::look);
   }
 
   void start() {

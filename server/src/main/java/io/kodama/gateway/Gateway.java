@@ -13,6 +13,7 @@ import io.netty.channel.Channel;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -53,19 +54,33 @@ public final class Gateway implements AutoCloseable {
       String serverName,
       InstantSource clock,
       Metrics metrics) {
+    this(ports, tokens, config, liveLimits, origins, serverName, clock, metrics, Periods.DEFAULT);
+  }
+
+  Gateway(
+      GatewayPorts ports,
+      AccessTokens tokens,
+      GatewayConfig config,
+      LiveConfig liveLimits,
+      Origins origins,
+      String serverName,
+      InstantSource clock,
+      Metrics metrics,
+      Periods periods) {
     this.ports = ports;
     this.config = config;
     upgrade = new WebSocketUpgrade(origins, config.maxFrameBytes());
-    connections = new Connections(config.maxConnections(), clock, metrics);
+    connections = new Connections(config.maxConnections(), periods.tick(), clock, metrics);
     RoomFeeds feeds =
         new RoomFeeds(ports.inbox(), ports.messages(), ports.changes(), virtualThreads, metrics);
     Revisions revisions = new Revisions(ports.changes(), feeds, virtualThreads);
-    archive = new Archive(ports.rooms());
+    archive = new Archive(ports.rooms(), periods.archive());
     live =
         new LiveEvents(
             ports.live(),
             ports.rooms(),
             liveLimits,
+            periods.watchers(),
             clock,
             virtualThreads,
             metrics::eventsDelivered);
@@ -90,9 +105,16 @@ public final class Gateway implements AutoCloseable {
             new Watches(ports.presence()),
             live);
     reconciler =
-        new Reconciler(connections, feeds, revisions, changes, ports.rooms(), ports.messages());
-    departures = new Departures(connections, changes, ports.rooms(), clock);
-    appearances = new Appearances(connections, ports.profiles());
+        new Reconciler(
+            connections,
+            feeds,
+            revisions,
+            changes,
+            ports.rooms(),
+            ports.messages(),
+            periods.reconcile());
+    departures = new Departures(connections, changes, ports.rooms(), clock, periods.departures());
+    appearances = new Appearances(connections, ports.profiles(), periods.appearances());
     tokens.onDeactivated(connections::shutOut);
     deliveries = new Deliveries(connections, feeds, revisions, changes, reconciler, delay);
     metrics.connections(
@@ -125,6 +147,11 @@ public final class Gateway implements AutoCloseable {
     } else {
       upgrade.take(request, this::connection, connections::dismiss);
     }
+  }
+
+  /** The shards of all event loops that have had a connection. */
+  Collection<LoopShard> shards() {
+    return connections.shards();
   }
 
   private Connection connection(Channel channel) {

@@ -12,6 +12,7 @@ import io.kodama.presence.Presence.Session;
 import io.kodama.protocol.ClientFrame;
 import io.kodama.protocol.CloseCode;
 import io.kodama.protocol.ErrorCode;
+import io.kodama.protocol.Feature;
 import io.kodama.protocol.ServerFrames;
 import io.kodama.protocol.ServerFrames.Subject;
 import io.kodama.runtime.Combiner;
@@ -149,7 +150,8 @@ final class Joiner {
   }
 
   /** What a welcome says; on the connection's loop. */
-  ServerFrames.Welcome welcome(Joined joined, Function<RoomId, RoomHead> told) {
+  ServerFrames.Welcome welcome(
+      Joined joined, Function<RoomId, RoomHead> told, List<Feature> features) {
     return welcome(
         joined.identity(),
         joined.rooms().stream()
@@ -159,11 +161,15 @@ final class Joiner {
                     new ServerFrames.WelcomeRoom(
                         room.feed().roomId(), told.apply(room.feed().roomId()), room.readSeq()))
             .toList(),
-        joined.rooms().size() > MAX_WELCOME_ROOMS);
+        joined.rooms().size() > MAX_WELCOME_ROOMS,
+        features);
   }
 
   private ServerFrames.Welcome welcome(
-      Identity identity, List<ServerFrames.WelcomeRoom> rooms, boolean more) {
+      Identity identity,
+      List<ServerFrames.WelcomeRoom> rooms,
+      boolean more,
+      List<Feature> features) {
     Session session = identity.session();
     return new ServerFrames.Welcome(
         session.userId(),
@@ -172,7 +178,8 @@ final class Joiner {
         serverName,
         config.heartbeat(),
         rooms,
-        more);
+        more,
+        features);
   }
 
   private void welcomeAgain(Connection connection, Identity identity) {
@@ -182,7 +189,9 @@ final class Joiner {
             .limit(MAX_WELCOME_ROOMS)
             .map(p -> new ServerFrames.WelcomeRoom(p.roomId(), p.head(), p.readSeq()))
             .toList();
-    byte[] frame = ServerFrames.welcome(welcome(identity, rooms, found.size() > MAX_WELCOME_ROOMS));
+    byte[] frame =
+        ServerFrames.welcome(
+            welcome(identity, rooms, found.size() > MAX_WELCOME_ROOMS, connection.features()));
     connection.shard().execute(() -> connection.send(frame));
   }
 

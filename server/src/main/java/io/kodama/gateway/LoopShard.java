@@ -26,9 +26,6 @@ import java.util.function.Consumer;
  */
 final class LoopShard {
 
-  /** How often connections look at the time; a loop that stood still does not make up for it. */
-  static final Duration TICK = Duration.ofSeconds(1);
-
   /** So writing takes an eighth of a busy loop's time, unless frames would wait too long. */
   private static final int PAUSES = 7;
 
@@ -42,6 +39,7 @@ final class LoopShard {
   private static final long MOST_FOR_A_SOCKET_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
 
   private final EventLoop loop;
+  private final Duration tick;
   private final InstantSource clock;
   private final Metrics metrics;
   private final ScheduledFuture<?> ticking;
@@ -56,13 +54,15 @@ final class LoopShard {
 
   private volatile long outboxBytes;
 
-  LoopShard(EventLoop loop, InstantSource clock, Metrics metrics, BackgroundJob job) {
+  LoopShard(
+      EventLoop loop, Duration tick, InstantSource clock, Metrics metrics, BackgroundJob job) {
     this.loop = loop;
+    this.tick = tick;
     this.clock = clock;
     this.metrics = metrics;
     this.ticking =
         loop.scheduleWithFixedDelay(
-            job.guard(this::tick), TICK.toMillis(), TICK.toMillis(), TimeUnit.MILLISECONDS);
+            job.guard(this::tick), tick.toMillis(), tick.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   // Any thread.
@@ -83,6 +83,11 @@ final class LoopShard {
     } catch (RejectedExecutionException e) {
       // as above
     }
+  }
+
+  /** The time between two ticks. A stalled loop does not make up for missed ticks. */
+  Duration tickPeriod() {
+    return tick;
   }
 
   /** Bytes waiting in queues, as of the last tick. */
@@ -268,7 +273,8 @@ final class LoopShard {
     return Math.clamp(LONGEST_PAUSE_NANOS - writing, 0, PAUSES * writing);
   }
 
-  private void tick() {
+  /** Runs the timers of all connections once. */
+  void tick() {
     long now = System.nanoTime();
     Instant time = clock.instant();
     long bytes = 0;

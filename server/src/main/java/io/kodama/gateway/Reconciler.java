@@ -1,5 +1,6 @@
 package io.kodama.gateway;
 
+import io.kodama.delivery.StateChange;
 import io.kodama.message.Room;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
@@ -30,7 +31,6 @@ import org.slf4j.LoggerFactory;
 final class Reconciler implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
-  private static final Duration PERIOD = Duration.ofSeconds(3);
   private static final Duration LOOP_TIMEOUT = Duration.ofSeconds(5);
   private static final int ROOMS_AT_ONCE = 1_000;
 
@@ -41,6 +41,7 @@ final class Reconciler implements AutoCloseable {
   private final RoomChanges changes;
   private final RoomStore rooms;
   private final MessageStore messages;
+  private final Duration period;
   private final Semaphore losses = new Semaphore(0);
   private final Thread thread = Thread.ofVirtual().name("reconciler").unstarted(this::run);
 
@@ -50,13 +51,15 @@ final class Reconciler implements AutoCloseable {
       Revisions revisions,
       RoomChanges changes,
       RoomStore rooms,
-      MessageStore messages) {
+      MessageStore messages,
+      Duration period) {
     this.connections = connections;
     this.feeds = feeds;
     this.revisions = revisions;
     this.changes = changes;
     this.rooms = rooms;
     this.messages = messages;
+    this.period = period;
   }
 
   void start() {
@@ -77,7 +80,7 @@ final class Reconciler implements AutoCloseable {
     boolean owed = false;
     while (!Thread.currentThread().isInterrupted()) {
       try {
-        boolean loss = losses.tryAcquire(PERIOD.toMillis(), TimeUnit.MILLISECONDS) || owed;
+        boolean loss = losses.tryAcquire(period.toMillis(), TimeUnit.MILLISECONDS) || owed;
         losses.drainPermits();
         owed = loss;
         compareRooms(loss);
@@ -110,6 +113,7 @@ final class Reconciler implements AutoCloseable {
     for (UserId user : connections.users()) {
       for (Connection connection : connections.of(user)) {
         compareMember(user, connection);
+        connection.sendState(StateChange.Topic.ALL, null);
       }
     }
   }

@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -59,6 +60,7 @@ final class Decider {
   private final FirstSeen firstSeen;
   private final Duration expiry;
   private final InstantSource clock;
+  private final LongSupplier nanoTime;
   private final Metrics metrics;
   private volatile long left;
 
@@ -70,6 +72,7 @@ final class Decider {
       FirstSeen firstSeen,
       Duration expiry,
       InstantSource clock,
+      LongSupplier nanoTime,
       Metrics metrics) {
     this.follower = follower;
     this.store = store;
@@ -78,6 +81,7 @@ final class Decider {
     this.firstSeen = firstSeen;
     this.expiry = expiry;
     this.clock = clock;
+    this.nanoTime = nanoTime;
     this.metrics = metrics;
     metrics.follower(Purpose.PUSH, this, decider -> decider.left);
   }
@@ -100,7 +104,7 @@ final class Decider {
   void decide() throws InterruptedException {
     List<Behind> behind = follower.behind();
     left = behind.stream().mapToLong(Behind::left).sum();
-    List<Look> looks = firstSeen.look(behind, System.nanoTime());
+    List<Look> looks = firstSeen.look(behind, nanoTime.getAsLong());
     for (int from = 0; from < looks.size(); from += ROOMS) {
       decide(looks.subList(from, Math.min(from + ROOMS, looks.size())));
     }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -40,6 +41,8 @@ public final class Notifier implements AutoCloseable {
 
   private final NoticeQueue queue;
   private final List<PushService> services;
+  private final Decider decider;
+  private final Dispatcher dispatcher;
   private final Thread deciding;
   private final Thread dispatching;
   private final CountDownLatch closing = new CountDownLatch(1);
@@ -64,9 +67,19 @@ public final class Notifier implements AutoCloseable {
       PushConfig config,
       InstantSource clock,
       Metrics metrics) {
+    this(ports, services, config, clock, System::nanoTime, metrics);
+  }
+
+  Notifier(
+      Ports ports,
+      List<PushService> services,
+      PushConfig config,
+      InstantSource clock,
+      LongSupplier nanoTime,
+      Metrics metrics) {
     this.queue = ports.queue();
     this.services = List.copyOf(services);
-    Decider decider =
+    this.decider =
         new Decider(
             ports.follower(),
             ports.notices(),
@@ -75,17 +88,15 @@ public final class Notifier implements AutoCloseable {
             new FirstSeen(config.patience()),
             config.expiry(),
             clock,
+            nanoTime,
             metrics);
     Set<PushKind> kinds = services.stream().map(PushService::kind).collect(toSet());
-    Dispatcher dispatcher = new Dispatcher(ports.notices(), queue, kinds, clock, metrics);
+    this.dispatcher = new Dispatcher(ports.notices(), queue, kinds, clock, metrics);
     this.deciding = thread("push-decider", decider::decide);
     this.dispatching = thread("push-dispatcher", dispatcher::dispatch);
     RandomGenerator random = RandomGenerator.getDefault();
     Courier courier =
-        new Courier(
-            new CircuitBreakers(System::nanoTime, random),
-            new DeviceBackoffs(System::nanoTime),
-            random);
+        new Courier(new CircuitBreakers(nanoTime, random), new DeviceBackoffs(nanoTime), random);
     for (PushService service : services) {
       Sender.Rules rules =
           new Sender.Rules(
@@ -106,6 +117,12 @@ public final class Notifier implements AutoCloseable {
   public void start() {
     deciding.start();
     dispatching.start();
+  }
+
+  /** Decides and dispatches once on the calling thread. Use it instead of {@link #start}. */
+  void runOnce() throws InterruptedException {
+    decider.decide();
+    dispatcher.dispatch();
   }
 
   private interface Step {

@@ -1,7 +1,9 @@
 package io.kodama.notifier;
 
+import io.kodama.message.Mention;
 import io.kodama.message.Message;
 import io.kodama.message.RoomId;
+import io.kodama.message.UserId;
 import io.kodama.push.Notification;
 import io.kodama.store.NoticeStore.Case;
 import java.time.Duration;
@@ -20,16 +22,18 @@ record OutgoingNotice(Case notice, Digest digest, boolean named) {
   /**
    * As it is shown.
    *
-   * @param writer who wrote the newest message
+   * @param names the display names of the newest message's sender and of the users it mentions
    * @param unread what the user has not read, by room; empty to say nothing of other rooms
    * @param rules of the service that shows it
    */
   Notification notification(
-      String writer, Map<RoomId, Integer> unread, Sender.Rules rules, Instant now) {
+      Map<UserId, String> names, Map<RoomId, Integer> unread, Sender.Rules rules, Instant now) {
     Wording wording = Wording.of(notice.subscription().language());
     Message newest = digest.newest();
+    String writer = names.getOrDefault(newest.userId(), "?");
     String roomName = notice.direct() ? null : notice.roomName();
-    String content = rules.quotes() ? Wording.text(newest.messageType(), newest.content()) : null;
+    String content =
+        rules.quotes() ? Wording.text(newest.messageType(), withNames(newest, names)) : null;
     Duration age = Duration.between(newest.timestamp(), now);
     Duration left = rules.expiry().minus(age);
     return new Notification(
@@ -42,7 +46,23 @@ record OutgoingNotice(Case notice, Digest digest, boolean named) {
         wording.body(digest.count(), roomName == null ? null : writer, content),
         notice.direct() || named,
         left.compareTo(Duration.ofSeconds(1)) < 0 ? Duration.ofSeconds(1) : left,
-        total(unread, wording));
+        total(unread, wording),
+        newest.placement().isShown() ? null : newest.placement().threadSeq());
+  }
+
+  /** Returns the content with mentions as the room shows them. */
+  private static String withNames(Message message, Map<UserId, String> names) {
+    String content = message.content();
+    int length = content.codePointCount(0, content.length());
+    StringBuilder shown = new StringBuilder(content);
+    for (Mention mention : message.mentions().reversed()) {
+      String name = mention.userId() == null ? null : names.get(mention.userId());
+      if (name != null && mention.to() <= length) {
+        int from = content.offsetByCodePoints(0, mention.from());
+        shown.replace(from, content.offsetByCodePoints(0, mention.to()), "@" + name);
+      }
+    }
+    return shown.toString();
   }
 
   private @Nullable String total(Map<RoomId, Integer> unread, Wording wording) {

@@ -1,5 +1,6 @@
 package io.kodama.notifier;
 
+import io.kodama.message.Mention;
 import io.kodama.message.Message;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
@@ -24,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -169,17 +171,20 @@ final class Sender {
   }
 
   private Collection<Settled> tell(List<OutgoingNotice> outgoing) throws InterruptedException {
-    Set<UserId> writers = new HashSet<>();
-    outgoing.forEach(next -> writers.add(next.digest().newest().userId()));
+    Set<UserId> shown = new HashSet<>();
+    for (OutgoingNotice next : outgoing) {
+      Message newest = next.digest().newest();
+      shown.add(newest.userId());
+      newest.mentions().stream().map(Mention::userId).filter(Objects::nonNull).forEach(shown::add);
+    }
     Map<UserId, String> names = new HashMap<>();
-    users.findAll(writers).forEach(user -> names.put(user.userId(), user.displayName()));
+    users.findAll(shown).forEach(user -> names.put(user.userId(), user.displayName()));
     Map<UserId, Map<RoomId, Integer>> unread = unread(outgoing);
     List<Callable<Settled>> calls = new ArrayList<>(outgoing.size());
     for (OutgoingNotice next : outgoing) {
-      String name = names.getOrDefault(next.digest().newest().userId(), "?");
       Notification notification =
           next.notification(
-              name,
+              names,
               unread.getOrDefault(next.notice().due().userId(), Map.of()),
               rules,
               clock.instant());

@@ -21,8 +21,15 @@ public sealed interface ClientFrame {
    * @param batch whether the client takes several objects in one frame
    * @param changes whether it wants to hear of changes of messages
    * @param people whether it wants to hear when somebody's name or profile changes
+   * @param features the requested features that this server supports
    */
-  record Hello(String token, DeviceId deviceId, boolean batch, boolean changes, boolean people)
+  record Hello(
+      String token,
+      DeviceId deviceId,
+      boolean batch,
+      boolean changes,
+      boolean people,
+      List<Feature> features)
       implements ClientFrame {}
 
   /**

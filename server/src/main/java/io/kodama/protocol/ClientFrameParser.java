@@ -103,7 +103,13 @@ public final class ClientFrameParser {
         new DeviceId(device),
         fields.containsKey("batch") && flag(fields, "batch"),
         fields.containsKey("changes") && flag(fields, "changes"),
-        fields.containsKey("people") && flag(fields, "people"));
+        fields.containsKey("people") && flag(fields, "people"),
+        features(fields));
+  }
+
+  /** Earlier releases ignored this field, so a value of another type is not an error. */
+  private static List<Feature> features(Map<String, Object> fields) {
+    return fields.get("features") instanceof List<?> names ? Feature.named(names) : List.of();
   }
 
   private static ClientFrame send(Map<String, Object> fields) throws BadField {

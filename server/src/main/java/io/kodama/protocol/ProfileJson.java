@@ -20,6 +20,9 @@ public final class ProfileJson {
     if (profile.bot()) {
       json.writeBooleanField("bot", true);
     }
+    if (profile.deactivated()) {
+      json.writeBooleanField("deactivated", true);
+    }
     if (profile.reading() != null) {
       json.writeStringField("reading", profile.reading());
     }

@@ -42,7 +42,8 @@ public final class ServerFrames {
       String serverId,
       Duration heartbeat,
       List<WelcomeRoom> rooms,
-      boolean moreRooms) {}
+      boolean moreRooms,
+      List<Feature> features) {}
 
   private interface Body {
     void write(JsonGenerator json) throws IOException;
@@ -71,6 +72,13 @@ public final class ServerFrames {
           json.writeEndArray();
           if (welcome.moreRooms()) {
             json.writeBooleanField("more_rooms", true);
+          }
+          if (!welcome.features().isEmpty()) {
+            json.writeArrayFieldStart("features");
+            for (Feature feature : welcome.features()) {
+              json.writeString(feature.wireName());
+            }
+            json.writeEndArray();
           }
         });
   }
@@ -180,6 +188,17 @@ public final class ServerFrames {
           json.writeStringField("room_id", room.toString());
           json.writeNumberField("read_seq", readSeq);
           json.writeNumberField("unread", unread);
+        });
+  }
+
+  public static byte[] state(String changed, @Nullable RoomId room) {
+    return frame(
+        "state",
+        json -> {
+          json.writeStringField("changed", changed);
+          if (room != null) {
+            json.writeStringField("room_id", room.toString());
+          }
         });
   }
 

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param lifetime how long it is worth showing, more than zero
  * @param total what is new in all rooms, this one included, for services that keep one notification
  *     of all while a device is off; null when there is nothing in others
+ * @param threadSeq the first message of the thread, if {@code seq} is a reply that only its thread
+ *     shows; otherwise null
  */
 public record Notification(
     UserId userId,
@@ -29,7 +31,8 @@ public record Notification(
     String body,
     boolean urgent,
     Duration lifetime,
-    @Nullable String total) {
+    @Nullable String total,
+    @Nullable Long threadSeq) {
 
   /** One that says nothing of other rooms. */
   public Notification(
@@ -42,7 +45,7 @@ public record Notification(
       String body,
       boolean urgent,
       Duration lifetime) {
-    this(userId, deviceId, roomId, seq, count, title, body, urgent, lifetime, null);
+    this(userId, deviceId, roomId, seq, count, title, body, urgent, lifetime, null, null);
   }
 
   /** The same for all notifications of a room: the later takes the place of the earlier. */

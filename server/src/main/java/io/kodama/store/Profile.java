@@ -13,15 +13,17 @@ import org.jspecify.annotations.Nullable;
  * @param reading how the name is said, in kana or Latin letters
  * @param pictureId of the present picture; another one has another id
  * @param bot whether it is a program's account
+ * @param deactivated whether the account is deactivated; false for a removed user
  */
 public record Profile(
     @Nullable String reading,
     @Nullable Status status,
     @Nullable WorkingHours workingHours,
     @Nullable String pictureId,
-    boolean bot) {
+    boolean bot,
+    boolean deactivated) {
 
-  public static final Profile EMPTY = new Profile(null, null, null, null, false);
+  public static final Profile EMPTY = new Profile(null, null, null, null, false, false);
 
   /**
    * What somebody is doing now: an emoji, a text or both.

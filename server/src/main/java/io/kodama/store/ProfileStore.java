@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** What people tell of themselves. Each changing call is one transaction. */
 public interface ProfileStore {
 
-  /** Of programs, and of people who told something; nothing of the others. */
+  /** Returns the profiles of bots, deactivated users and users who have filled one in. */
   Map<UserId, Profile> profiles(Collection<UserId> users);
 
   default Profile profile(UserId user) {

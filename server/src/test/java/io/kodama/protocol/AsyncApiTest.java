@@ -121,6 +121,8 @@ class AsyncApiTest {
             EventFrames.missed(kept.frame(), 3),
             EventFrames.gone(kept, null, TIME).frame(),
             EventFrames.watchers(ROOM, 12).frame()));
+    frames.put(
+        "state", List.of(ServerFrames.state("mentions", ROOM), ServerFrames.state("all", null)));
     frames.put("reconnect", List.of(ServerFrames.reconnect(Duration.ZERO)));
     frames.put("pong", List.of(ServerFrames.pong(TIME)));
     return frames;
@@ -135,7 +137,8 @@ class AsyncApiTest {
             "kodama-1",
             Duration.ofSeconds(25),
             List.of(new ServerFrames.WelcomeRoom(ROOM, new RoomHead(12, 4), 0)),
-            more));
+            more,
+            more ? List.of(Feature.STATE) : List.of()));
   }
 
   private JsonNode payload(String message) {
@@ -190,6 +193,7 @@ class AsyncApiTest {
     assertThat(written)
         .containsExactlyInAnyOrder(
             "welcome",
+            "state",
             "ack",
             "error",
             "message",

@@ -131,6 +131,8 @@ class WireExamplesTest {
       case "presence" ->
           ServerFrames.presence(
               user(frame), text(frame, "status").equals("online"), lastSeen(frame));
+      case "state" ->
+          ServerFrames.state(text(frame, "changed"), frame.has("room_id") ? room(frame) : null);
       case "people" -> ServerFrames.people(people(frame));
       case "room" -> roomChange(frame);
       case "event" -> event(frame);
@@ -206,7 +208,8 @@ class WireExamplesTest {
         text(frame, "server_id"),
         millis(frame, "heartbeat_ms"),
         rooms,
-        frame.has("more_rooms"));
+        frame.has("more_rooms"),
+        frame.has("features") ? List.of(Feature.STATE) : List.of());
   }
 
   private static List<Person> people(JsonNode frame) {
@@ -237,7 +240,8 @@ class WireExamplesTest {
                 LocalTime.parse(text(hours, "to")),
                 ZoneId.of(text(hours, "time_zone"))),
         user.has("picture_url") ? text(user, "picture_url").replaceFirst(".*/", "") : null,
-        user.has("bot"));
+        user.has("bot"),
+        user.has("deactivated"));
   }
 
   private static byte[] event(JsonNode frame) {

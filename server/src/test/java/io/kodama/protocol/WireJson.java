@@ -147,6 +147,12 @@ final class WireJson {
       placement.properties().removeIf(field -> field.getValue().equals(BooleanNode.FALSE));
       json.setAll(placement);
     }
+    if (frame instanceof ClientFrame.Hello hello) {
+      json.remove("features");
+      hello
+          .features()
+          .forEach(feature -> json.withArrayProperty("features").add(feature.wireName()));
+    }
     json.properties()
         .removeIf(
             field ->

@@ -6,6 +6,7 @@ import io.kodama.delivery.DeliveryInbox;
 import io.kodama.delivery.Directive;
 import io.kodama.delivery.RoomChange;
 import io.kodama.delivery.RoomSignal;
+import io.kodama.delivery.StateChange;
 import io.kodama.message.Message;
 import io.kodama.message.RoomId;
 import java.time.Duration;
@@ -15,7 +16,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,11 +36,28 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
   private static final Duration CHANGE_BOUND = Duration.ofSeconds(2);
 
   private final String gatewayId;
+  private final LongSupplier nanoTime;
+  private final BiConsumer<CompletableFuture<Void>, Duration> completeAfter;
   private volatile @Nullable Backlog backlog;
   private volatile boolean closed;
 
   public MemoryDelivery(String gatewayId) {
+    this(
+        gatewayId,
+        System::nanoTime,
+        (future, delay) -> future.completeOnTimeout(null, delay.toMillis(), TimeUnit.MILLISECONDS));
+  }
+
+  /**
+   * @param completeAfter completes a future after a delay, unless it is complete by then
+   */
+  MemoryDelivery(
+      String gatewayId,
+      LongSupplier nanoTime,
+      BiConsumer<CompletableFuture<Void>, Duration> completeAfter) {
     this.gatewayId = gatewayId;
+    this.nanoTime = nanoTime;
+    this.completeAfter = completeAfter;
   }
 
   private record Call(Consumer<Receiver> action, CompletableFuture<Void> done)
@@ -104,7 +124,13 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
               applied.completeExceptionally(failure);
               return null;
             });
-    return applied.completeOnTimeout(null, CHANGE_BOUND.toMillis(), TimeUnit.MILLISECONDS);
+    completeAfter.accept(applied, CHANGE_BOUND);
+    return applied;
+  }
+
+  @Override
+  public CompletionStage<Void> stateChanged(StateChange change) {
+    return call(HINT_BYTES, receiver -> receiver.onStateChange(change));
   }
 
   @Override
@@ -142,7 +168,7 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
       return CompletableFuture.failedFuture(
           new IllegalStateException(closed ? "delivery is closed" : "delivery is open already"));
     }
-    backlog = Backlog.start(receiver, MAX_BYTES);
+    backlog = Backlog.start(receiver, MAX_BYTES, nanoTime);
     return CompletableFuture.completedFuture(null);
   }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,11 +27,16 @@ final class Changes {
 
   private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
   private final AtomicLong lastId = new AtomicLong();
+  private final LongSupplier nanoTime;
+
+  Changes(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
 
   /** A change without all its replies. Which gateways owe one is known once it is published. */
-  private static final class Pending {
+  private final class Pending {
     private final CompletableFuture<Void> applied = new CompletableFuture<>();
-    private final long sinceNanos = System.nanoTime();
+    private final long sinceNanos = nanoTime.getAsLong();
     private @Nullable Set<Address> awaited;
 
     synchronized void await(Set<Address> gateways) {
@@ -61,7 +67,7 @@ final class Changes {
     }
 
     boolean isOlderThan(Duration age) {
-      return System.nanoTime() - sinceNanos > age.toNanos();
+      return nanoTime.getAsLong() - sinceNanos > age.toNanos();
     }
 
     private void completeIfDone() {

@@ -3,6 +3,7 @@ package io.kodama.delivery.redis;
 import io.kodama.delivery.Directive;
 import io.kodama.delivery.RoomChange;
 import io.kodama.delivery.RoomSignal;
+import io.kodama.delivery.StateChange;
 import io.kodama.message.Message;
 import io.kodama.message.MessageId;
 import io.kodama.message.Refusal;
@@ -43,6 +44,12 @@ final class Decoding {
           new Hint.Direct(
               new Directive.DraftRefused(
                   in.fixed(), room(in), in.uuid(), Refusal.valueOf(in.text())));
+      case STATE_CHANGED ->
+          new Hint.State(
+              new StateChange(
+                  user(in),
+                  StateChange.Topic.valueOf(in.text()),
+                  in.octet() == 1 ? room(in) : null));
       case REPLACED -> new Hint.Direct(new Directive.Replaced(in.fixed()));
     };
   }

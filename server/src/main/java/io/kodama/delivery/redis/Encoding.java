@@ -3,6 +3,7 @@ package io.kodama.delivery.redis;
 import io.kodama.delivery.Directive;
 import io.kodama.delivery.RoomChange;
 import io.kodama.delivery.RoomSignal;
+import io.kodama.delivery.StateChange;
 import io.kodama.message.Message;
 import io.kodama.message.Room;
 import io.kodama.message.RoomId;
@@ -122,6 +123,13 @@ final class Encoding {
       }
       case RoomChange.Deleted(RoomId room) -> item(Kind.ROOM_DELETED, body.fixed(room.value()));
     };
+  }
+
+  static Encoded stateChanged(StateChange change) {
+    WireWriter body = new WireWriter(32).fixed(change.userId().value()).text(change.topic().name());
+    RoomId room = change.roomId();
+    return item(
+        Kind.STATE_CHANGED, room == null ? body.octet(0) : body.octet(1).fixed(room.value()));
   }
 
   static Encoded direct(Directive directive) {

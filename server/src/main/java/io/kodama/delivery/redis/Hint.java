@@ -3,6 +3,7 @@ package io.kodama.delivery.redis;
 import io.kodama.delivery.Directive;
 import io.kodama.delivery.RoomChange;
 import io.kodama.delivery.RoomSignal;
+import io.kodama.delivery.StateChange;
 import io.kodama.message.Message;
 import io.kodama.message.RoomId;
 import java.time.Instant;
@@ -49,6 +50,8 @@ sealed interface Hint {
    * @param id given by the publisher, which waits for a reply with it
    */
   record Changed(long id, RoomChange change) implements Hint {}
+
+  record State(StateChange change) implements Hint {}
 
   record Direct(Directive directive) implements Hint {}
 }

@@ -19,7 +19,8 @@ enum Kind {
   REPLACED(10),
   MESSAGES_CHANGED(11),
   READ_AGAIN(12),
-  MARKED_UNREAD(13);
+  MARKED_UNREAD(13),
+  STATE_CHANGED(14);
 
   private final int code;
 

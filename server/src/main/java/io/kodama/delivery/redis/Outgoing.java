@@ -134,6 +134,21 @@ sealed interface Outgoing {
     public void unheard(Address gateway) {}
   }
 
+  /** An item for every gateway that needs no reply. */
+  record Broadcast(Encoded item, CompletableFuture<Void> done) implements Outgoing {
+
+    @Override
+    public int bytes() {
+      return item.length();
+    }
+
+    @Override
+    public boolean fill(Envelopes envelopes, Route route) {
+      envelopes.add(item);
+      return true;
+    }
+  }
+
   /** An item for one gateway, or for nobody when it is gone. */
   record ToOne(Address gateway, Encoded item, CompletableFuture<Void> done) implements Outgoing {
 

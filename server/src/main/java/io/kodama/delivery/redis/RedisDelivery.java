@@ -4,6 +4,7 @@ import io.kodama.delivery.Delivery;
 import io.kodama.delivery.Directive;
 import io.kodama.delivery.RoomChange;
 import io.kodama.delivery.RoomSignal;
+import io.kodama.delivery.StateChange;
 import io.kodama.message.Message;
 import io.kodama.redis.RedisClients;
 import java.time.Duration;
@@ -54,7 +55,7 @@ public final class RedisDelivery implements Delivery {
   private static final Duration TICK = Duration.ofMillis(200);
 
   private final Publisher publisher;
-  private final Changes changes = new Changes();
+  private final Changes changes;
   private final Subscription replies;
   private final Future<?> ticks;
 
@@ -65,6 +66,7 @@ public final class RedisDelivery implements Delivery {
    */
   public RedisDelivery(RedisClients redis) {
     long id = RandomGenerator.getDefault().nextLong();
+    this.changes = new Changes(redis::nanoTime);
     this.publisher = new Publisher(redis, id, changes::living);
     this.replies =
         new Subscription(
@@ -106,6 +108,11 @@ public final class RedisDelivery implements Delivery {
   }
 
   @Override
+  public CompletionStage<Void> stateChanged(StateChange change) {
+    return send(new Outgoing.Broadcast(Encoding.stateChanged(change), new CompletableFuture<>()));
+  }
+
+  @Override
   public CompletionStage<Void> direct(String gatewayId, Directive directive) {
     return send(
         new Outgoing.ToOne(
@@ -115,6 +122,11 @@ public final class RedisDelivery implements Delivery {
   private CompletionStage<Void> send(Outgoing hint) {
     publisher.send(hint);
     return hint.done().copy();
+  }
+
+  /** Returns whether the subscription for replies to changes is confirmed. */
+  boolean receivesReplies() {
+    return replies.isConfirmed();
   }
 
   private void tick() {

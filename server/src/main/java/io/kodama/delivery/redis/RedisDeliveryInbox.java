@@ -51,6 +51,7 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
 
   private final RedisClients redis;
   private final String gatewayId;
+  private final Duration lease;
   private final Address address;
   private final Registration registration;
   private final Continuity continuity = new Continuity();
@@ -67,7 +68,12 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
    * @param gatewayId unique to each start of the process
    */
   public RedisDeliveryInbox(RedisClients redis, String gatewayId) {
+    this(redis, gatewayId, LEASE);
+  }
+
+  RedisDeliveryInbox(RedisClients redis, String gatewayId, Duration lease) {
     this.redis = redis;
+    this.lease = lease;
     this.gatewayId = gatewayId;
     this.address = Address.of(gatewayId);
     this.registration = new Registration(redis, address, this::lost);
@@ -85,7 +91,7 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
       return CompletableFuture.failedFuture(
           new IllegalStateException(closed ? "the inbox is closed" : "the inbox is open already"));
     }
-    backlog = Backlog.start(receiver, MAX_BYTES);
+    backlog = Backlog.start(receiver, MAX_BYTES, redis::nanoTime);
     Thread.ofVirtual().name("delivery-open").start(this::listen);
     return opened.copy().orTimeout(OPEN_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
@@ -178,14 +184,18 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
         .run(
             BEATS,
             List.of(Keys.GATEWAYS),
-            List.of(address, LEASE.toMillis(), Keys.gateway(address)))
+            List.of(address, lease.toMillis(), Keys.gateway(address)))
         .whenComplete(
             (answer, failure) -> {
-              beating.set(false);
-              if (failure != null) {
-                registration.doubt();
-              } else {
-                beaten((Long) answer.get(0) == 1, (Long) answer.get(1) > 0, listened);
+              try {
+                if (failure != null) {
+                  registration.doubt();
+                } else {
+                  beaten((Long) answer.get(0) == 1, (Long) answer.get(1) > 0, listened);
+                }
+              } finally {
+                // Only now, so that the next reply cannot be handled before this one.
+                beating.set(false);
               }
             });
   }
@@ -249,6 +259,7 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
       case Hint.Changed(long id, var change) ->
           applied(receiver.onChange(change))
               .thenRun(() -> Changes.reply(redis, publisher, id, address));
+      case Hint.State(var change) -> receiver.onStateChange(change);
       case Hint.Direct(var directive) -> receiver.onDirective(directive);
     }
   }

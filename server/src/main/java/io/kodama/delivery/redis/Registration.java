@@ -52,11 +52,12 @@ final class Registration {
   /** A call that waits until the line has moved up to a ticket. */
   private static final class Waiter {
     private final CompletableFuture<Void> done = new CompletableFuture<>();
-    private final long sinceNanos = System.nanoTime();
+    private final long sinceNanos;
     private long ticket;
 
-    Waiter(long ticket) {
+    Waiter(long ticket, long sinceNanos) {
       this.ticket = ticket;
+      this.sinceNanos = sinceNanos;
     }
   }
 
@@ -122,7 +123,7 @@ final class Registration {
       }
       held.addAll(rooms);
       // In doubt there is no line; its end is known when everything is put in line.
-      waiter = new Waiter(inDoubt ? Long.MAX_VALUE : putInLine(rooms));
+      waiter = new Waiter(inDoubt ? Long.MAX_VALUE : putInLine(rooms), redis.nanoTime());
       waiters.add(waiter);
     }
     flush();
@@ -210,7 +211,7 @@ final class Registration {
 
   /** Fails the calls that have waited too long. Called now and then. */
   void expire() {
-    long now = System.nanoTime();
+    long now = redis.nanoTime();
     List<Waiter> late;
     synchronized (this) {
       late = waiters.stream().filter(w -> now - w.sinceNanos > PATIENCE.toNanos()).toList();

@@ -42,7 +42,7 @@ final class Subscription implements AutoCloseable {
   private final AtomicBoolean confirmed = new AtomicBoolean();
   private final AtomicBoolean replacing = new AtomicBoolean();
   private volatile StatefulRedisPubSubConnection<String, byte[]> connection;
-  private volatile long brokenSinceNanos = System.nanoTime();
+  private volatile long brokenSinceNanos;
   private volatile boolean closed;
 
   /** Blocks until connected, as {@link RedisClients#subscriptions} does, and subscribes. */
@@ -50,6 +50,7 @@ final class Subscription implements AutoCloseable {
     this.redis = redis;
     this.channels = channels.clone();
     this.listener = listener;
+    this.brokenSinceNanos = redis.nanoTime();
     this.connection = redis.subscriptions();
     listen(connection);
   }
@@ -95,7 +96,7 @@ final class Subscription implements AutoCloseable {
     if (closed || confirmed.get() || !now.isOpen()) {
       return;
     }
-    boolean isHopeless = System.nanoTime() - brokenSinceNanos > PATIENCE.toNanos();
+    boolean isHopeless = redis.nanoTime() - brokenSinceNanos > PATIENCE.toNanos();
     if (isHopeless && replacing.compareAndSet(false, true)) {
       Thread.ofVirtual().name("delivery-reconnect").start(this::replace);
     } else {
@@ -106,7 +107,7 @@ final class Subscription implements AutoCloseable {
   /** Notes that Redis does not know of the subscription, whatever was confirmed. */
   void broken() {
     if (confirmed.compareAndSet(true, false)) {
-      brokenSinceNanos = System.nanoTime();
+      brokenSinceNanos = redis.nanoTime();
       listener.onBroken();
     }
   }
@@ -126,7 +127,7 @@ final class Subscription implements AutoCloseable {
     } catch (RuntimeException e) {
       LOG.atWarn().setCause(e).log("{} cannot be listened to on a new connection yet", channels[0]);
     } finally {
-      brokenSinceNanos = System.nanoTime();
+      brokenSinceNanos = redis.nanoTime();
       replacing.set(false);
     }
   }

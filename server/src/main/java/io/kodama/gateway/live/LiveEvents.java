@@ -41,6 +41,7 @@ public final class LiveEvents implements AutoCloseable {
   private final PeriodicTask sweeping = new PeriodicTask("live rights", SWEEPING, this::sweep);
 
   /**
+   * @param countPeriod how often a changed number of subscribers is published
    * @param virtualThreads for questions to the store
    * @param delivered hears of copies that were written to connections
    */
@@ -48,6 +49,7 @@ public final class LiveEvents implements AutoCloseable {
       LiveBus bus,
       RoomStore store,
       LiveConfig limits,
+      Duration countPeriod,
       InstantSource clock,
       Executor virtualThreads,
       LongConsumer delivered) {
@@ -56,7 +58,7 @@ public final class LiveEvents implements AutoCloseable {
     this.clock = clock;
     this.virtualThreads = virtualThreads;
     this.delivered = delivered;
-    this.rooms = new LiveRooms(bus, limits, clock);
+    this.rooms = new LiveRooms(bus, limits, countPeriod, clock);
     this.rights = new Rights(store);
   }
 

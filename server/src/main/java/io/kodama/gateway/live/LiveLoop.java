@@ -47,6 +47,7 @@ final class LiveLoop {
   private final EventLoop loop;
   private final LongSupplier lastOtherWrite;
   private final LongConsumer delivered;
+  private final LongSupplier nanoTime;
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean called = new AtomicBoolean();
   private final Set<Audience> withNews = new LinkedHashSet<>();
@@ -58,16 +59,23 @@ final class LiveLoop {
   private boolean inRound;
 
   private long roundNanos;
-  private long nextRoundNanos = System.nanoTime();
+  private long nextRoundNanos;
 
   /**
    * @param lastOtherWrite when the loop last wrote anything but events, by {@link System#nanoTime}
    * @param delivered hears of copies that were written
    */
   LiveLoop(EventLoop loop, LongSupplier lastOtherWrite, LongConsumer delivered) {
+    this(loop, lastOtherWrite, delivered, System::nanoTime);
+  }
+
+  LiveLoop(
+      EventLoop loop, LongSupplier lastOtherWrite, LongConsumer delivered, LongSupplier nanoTime) {
     this.loop = loop;
     this.lastOtherWrite = lastOtherWrite;
     this.delivered = delivered;
+    this.nanoTime = nanoTime;
+    this.nextRoundNanos = nanoTime.getAsLong();
   }
 
   /** Runs a task on the loop, in the order given. Any thread. */
@@ -99,12 +107,12 @@ final class LiveLoop {
   private void beginSoon() {
     if (!inRound) {
       inRound = true;
-      later(this::begin, nextRoundNanos - System.nanoTime());
+      later(this::begin, nextRoundNanos - nanoTime.getAsLong());
     }
   }
 
   private void begin() {
-    long now = System.nanoTime();
+    long now = nanoTime.getAsLong();
     roundNanos = 0;
     if (!withNews.isEmpty()) {
       List<Audience> telling = List.copyOf(withNews);
@@ -131,16 +139,16 @@ final class LiveLoop {
     while (flushed < flushing.size()) {
       flushing.get(flushed++).flush();
       if (flushed % 16 == 0) {
-        now = System.nanoTime();
+        now = nanoTime.getAsLong();
         if (now - began > SLICE_NANOS) {
           roundNanos += now - began;
           long pause = givingWay(now - began, flushed - first, now);
-          later(() -> flush(System.nanoTime()), Math.max(NEXT_TURN_NANOS, pause));
+          later(() -> flush(nanoTime.getAsLong()), Math.max(NEXT_TURN_NANOS, pause));
           return;
         }
       }
     }
-    now = System.nanoTime();
+    now = nanoTime.getAsLong();
     long givenWay = givingWay(now - began, flushed - first, now);
     flushing.clear();
     roundNanos += now - began;

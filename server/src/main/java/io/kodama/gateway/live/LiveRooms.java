@@ -20,8 +20,6 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class LiveRooms implements LiveBus.Receiver, AutoCloseable {
 
-  private static final Duration COUNTING = Duration.ofSeconds(5);
-
   private final LiveBus bus;
   private final LiveConfig limits;
   private final InstantSource clock;
@@ -36,12 +34,13 @@ final class LiveRooms implements LiveBus.Receiver, AutoCloseable {
   /** Rooms whose watchers have changed since they were counted. */
   private final Set<RoomId> uncounted = ConcurrentHashMap.newKeySet();
 
-  private final PeriodicTask counting = new PeriodicTask("watchers", COUNTING, this::count);
+  private final PeriodicTask counting;
 
-  LiveRooms(LiveBus bus, LiveConfig limits, InstantSource clock) {
+  LiveRooms(LiveBus bus, LiveConfig limits, Duration countPeriod, InstantSource clock) {
     this.bus = bus;
     this.limits = limits;
     this.clock = clock;
+    this.counting = new PeriodicTask("watchers", countPeriod, this::count);
   }
 
   void open() {

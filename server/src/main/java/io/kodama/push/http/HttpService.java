@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -43,6 +44,7 @@ public final class HttpService implements AutoCloseable {
 
   private final HttpClient client;
   private final Duration timeout;
+  private final Waiter waiter;
 
   @SuppressWarnings("serial") // never written
   private final Map<String, Streams> hosts =
@@ -53,23 +55,31 @@ public final class HttpService implements AutoCloseable {
         }
       };
 
+  /** Waits for a response. Tests replace it to trigger a timeout without waiting. */
+  interface Waiter {
+    HttpResponse<String> await(
+        CompletableFuture<HttpResponse<String>> response, long timeout, TimeUnit unit)
+        throws ExecutionException, InterruptedException, TimeoutException;
+  }
+
   /** Trusts what this Java trusts, and waits ten seconds. */
   public HttpService() {
-    this(null, TIMEOUT);
+    this(TIMEOUT);
   }
 
   /**
    * @param timeout for all of an exchange
    */
   public HttpService(Duration timeout) {
-    this(null, timeout);
+    this(null, timeout, Future::get);
   }
 
   /**
    * @param tls null for what this Java trusts
    * @param timeout for all of an exchange
    */
-  HttpService(@Nullable SSLContext tls, Duration timeout) {
+  HttpService(@Nullable SSLContext tls, Duration timeout, Waiter waiter) {
+    this.waiter = waiter;
     this.timeout = timeout;
     HttpClient.Builder builder =
         HttpClient.newBuilder()
@@ -163,7 +173,7 @@ public final class HttpService implements AutoCloseable {
               return text.apply(head);
             });
     try {
-      return answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+      return waiter.await(answer, deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw cause instanceof IOException lost ? lost : new IOException(cause);

@@ -40,5 +40,9 @@ public final class NotificationJson {
     json.writeStringField("room_id", notification.roomId().toString());
     json.writeStringField("seq", Long.toString(notification.seq()));
     json.writeStringField("count", Integer.toString(notification.count()));
+    Long threadSeq = notification.threadSeq();
+    if (threadSeq != null) {
+      json.writeStringField("thread_seq", threadSeq.toString());
+    }
   }
 }

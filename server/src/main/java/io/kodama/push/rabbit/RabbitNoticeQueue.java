@@ -45,7 +45,7 @@ public final class RabbitNoticeQueue implements NoticeQueue {
   private static final Logger LOG = LoggerFactory.getLogger(RabbitNoticeQueue.class);
   private static final String PREFIX = "kodama.push.";
   private static final int MAX_BATCHES = 1_000;
-  private static final long CONFIRM_MILLIS = 5_000;
+  private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration GRACE = Duration.ofSeconds(12);
 
   private static final Map<String, Object> QUEUE =
@@ -60,6 +60,7 @@ public final class RabbitNoticeQueue implements NoticeQueue {
   private final Map<PushKind, Handler> handlers = new EnumMap<>(PushKind.class);
   private final ExecutorService sending =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("push-", 0).factory());
+  private final Duration confirmTimeout;
   private final Link in;
   private final Link out;
   private final Reminder reminder = new Reminder();
@@ -72,6 +73,11 @@ public final class RabbitNoticeQueue implements NoticeQueue {
    * @param name what RabbitMQ shows this process as
    */
   public RabbitNoticeQueue(List<String> urls, String name) {
+    this(urls, name, CONFIRM_TIMEOUT);
+  }
+
+  RabbitNoticeQueue(List<String> urls, String name, Duration confirmTimeout) {
+    this.confirmTimeout = confirmTimeout;
     this.in = new Link(urls, name + " push publishing", this::heedAlarms);
     this.out = new Link(urls, name + " push reading", this::consumeAll);
   }
@@ -103,7 +109,7 @@ public final class RabbitNoticeQueue implements NoticeQueue {
     try {
       Channel channel = publishing();
       channel.basicPublish("", queue(kind), true, null, NoticeCodec.encode(notices));
-      boolean kept = channel.waitForConfirms(CONFIRM_MILLIS);
+      boolean kept = channel.waitForConfirms(confirmTimeout.toMillis());
       reminder.reset();
       return kept;
     } catch (IOException | TimeoutException | ShutdownSignalException e) {

@@ -38,6 +38,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
   private final PostgresFolder folder;
   private final Path bin;
   private final List<String> unprivileged;
+  private final List<String> overrides;
   private final FileChannel lockFile;
   private final String password;
   private final int port;
@@ -45,11 +46,16 @@ public final class EmbeddedPostgres implements AutoCloseable {
   private PostgresProcess process;
 
   private EmbeddedPostgres(
-      PostgresFolder folder, Path bin, List<String> unprivileged, FileChannel lockFile)
+      PostgresFolder folder,
+      Path bin,
+      List<String> unprivileged,
+      List<String> overrides,
+      FileChannel lockFile)
       throws IOException {
     this.folder = folder;
     this.bin = bin;
     this.unprivileged = unprivileged;
+    this.overrides = overrides;
     this.lockFile = lockFile;
     password = folder.password();
     HomeMark home = new HomeMark(folder);
@@ -63,7 +69,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     PostgresProcess started = null;
     for (int attempt = 1; started == null; attempt++) {
       try {
-        started = PostgresProcess.start(folder.path(), bin, unprivileged, chosen);
+        started = PostgresProcess.start(folder.path(), bin, unprivileged, chosen, overrides);
       } catch (PortTakenException e) {
         if (attempt == PORT_ATTEMPTS) {
           throw e;
@@ -86,21 +92,23 @@ public final class EmbeddedPostgres implements AutoCloseable {
    */
   public static EmbeddedPostgres start(Path dataFolder) throws IOException {
     PostgresFolder folder = PostgresFolder.in(dataFolder);
-    return start(folder, folder.unprivileged());
+    return start(folder, folder.unprivileged(), List.of());
   }
 
   static EmbeddedPostgres start(Path dataFolder, List<String> unprivileged) throws IOException {
-    return start(PostgresFolder.in(dataFolder), unprivileged);
+    return start(PostgresFolder.in(dataFolder), unprivileged, List.of());
   }
 
-  private static EmbeddedPostgres start(PostgresFolder folder, List<String> unprivileged)
-      throws IOException {
+  /** Starts PostgreSQL with {@code name=value} settings that replace the usual ones, for tests. */
+  static EmbeddedPostgres start(
+      PostgresFolder folder, List<String> unprivileged, List<String> overrides) throws IOException {
     FileChannel lockFile = folder.lock();
     try {
       Path bin = PostgresBinaries.unpack(folder.path());
       folder.password();
       folder.mend(bin);
-      EmbeddedPostgres postgres = new EmbeddedPostgres(folder, bin, unprivileged, lockFile);
+      EmbeddedPostgres postgres =
+          new EmbeddedPostgres(folder, bin, unprivileged, overrides, lockFile);
       Thread.ofVirtual().name("postgres-supervisor").start(postgres::supervise);
       return postgres;
     } catch (IOException | RuntimeException e) {
@@ -170,7 +178,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     try {
       process.stop();
       Orphan.end(folder.data());
-      process = PostgresProcess.start(folder.path(), bin, unprivileged, port);
+      process = PostgresProcess.start(folder.path(), bin, unprivileged, port, overrides);
       folder.giveLogsToOwner();
       return true;
     } catch (IOException | RuntimeException | Error e) {

@@ -105,8 +105,9 @@ final class Orphan {
   }
 
   private static void signal(String name, SystemProcess process) throws IOException {
+    // The shell's built-in command, because a minimal Debian has no kill program.
     Process kill =
-        new ProcessBuilder("kill", name, String.valueOf(process.pid())).inheritIO().start();
+        new ProcessBuilder("sh", "-c", "kill " + name + " " + process.pid()).inheritIO().start();
     try {
       kill.waitFor(5, TimeUnit.SECONDS);
     } catch (InterruptedException e) {

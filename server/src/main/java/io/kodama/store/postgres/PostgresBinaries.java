@@ -1,5 +1,6 @@
 package io.kodama.store.postgres;
 
+import io.kodama.config.ConfigSources;
 import io.kodama.runtime.FileTree;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -12,12 +13,14 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,13 +36,19 @@ final class PostgresBinaries {
 
   private PostgresBinaries() {}
 
-  /**
-   * The folder of the programs, unpacked beside the data when it is not there yet. Unpacked under
-   * another name and then renamed, so that a crash leaves nothing half done.
-   */
+  /** Installs the programs in the folder unless they are there, and returns their {@code bin}. */
   static Path unpack(Path folder) throws IOException {
+    String cache = System.getenv(ConfigSources.POSTGRES_CACHE_VARIABLE);
+    return unpack(folder, cache == null || cache.isEmpty() ? null : Path.of(cache));
+  }
+
+  /**
+   * @param cache a folder of extracted archives that several servers may share, or null. Copying
+   *     from it saves the seconds that decompression takes.
+   */
+  static Path unpack(Path folder, @Nullable Path cache) throws IOException {
     try (InputStream archive = archive()) {
-      return unpack(archive, folder);
+      return install(archive, folder, cache);
     }
   }
 
@@ -48,15 +57,43 @@ final class PostgresBinaries {
     return open("postgres-%s-%s.txz".formatted(system(), machine()));
   }
 
-  private static Path unpack(InputStream archive, Path folder) throws IOException {
+  /** Writes to another name and then renames, so that a crash leaves no partial installation. */
+  private static Path install(InputStream archive, Path folder, @Nullable Path cache)
+      throws IOException {
     Path programs = folder.resolve(FOLDER + archive.available());
     if (!Files.isDirectory(programs)) {
       Path half = folder.resolve(FOLDER + "unpacking");
       FileTree.delete(half);
-      extract(archive, half);
+      if (cache == null) {
+        extract(archive, half);
+      } else {
+        FileTree.copy(cached(archive, cache), half);
+      }
       Files.move(half, programs, StandardCopyOption.ATOMIC_MOVE);
     }
     return programs.resolve("bin");
+  }
+
+  /**
+   * Returns the extracted archive in the cache. Of concurrent writers, the first to finish wins.
+   */
+  private static Path cached(InputStream archive, Path cache) throws IOException {
+    Path programs = cache.resolve(FOLDER + archive.available());
+    if (Files.isDirectory(programs)) {
+      return programs;
+    }
+    Path half = cache.resolve("unpacking-" + UUID.randomUUID());
+    try {
+      extract(archive, half.toAbsolutePath().normalize());
+      Files.move(half, programs, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      if (!Files.isDirectory(programs)) {
+        throw e;
+      }
+    } finally {
+      FileTree.delete(half);
+    }
+    return programs;
   }
 
   /**
@@ -67,7 +104,7 @@ final class PostgresBinaries {
     Path archive = folder.resolve(ARCHIVE);
     if (Files.exists(archive)) {
       try (InputStream in = Files.newInputStream(archive)) {
-        unpack(in, folder);
+        install(in, folder, null);
       }
     }
     for (Path programs : all(folder)) {

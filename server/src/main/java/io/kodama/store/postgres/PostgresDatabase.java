@@ -177,6 +177,11 @@ public final class PostgresDatabase implements AutoCloseable {
       throw new StoreUnavailableException(
           "the schema cannot be brought up to date: " + e.getMessage(), e);
     }
+    startSweeper();
+  }
+
+  /** Starts the background cleanup, which needs the current schema. Idempotent. */
+  void startSweeper() {
     if (sweeper == null) {
       sweeper = new Sweeper(this, InstantSource.system());
     }

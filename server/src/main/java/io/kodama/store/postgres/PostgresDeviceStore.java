@@ -166,13 +166,16 @@ public final class PostgresDeviceStore implements DeviceStore {
           try (Query statement = ROOM_WISHES.on(connection)) {
             statement.set("room_id", room.value());
             statement.set("user_id", user.value());
-            return statement.one(
-                row ->
-                    new RoomWishes(
-                        row.getString(1) == null ? null : level(row.getString(1)),
-                        Rows.instantOrNull(row, 2)));
+            return statement.one(row -> roomWishes(row, 1));
           }
         });
+  }
+
+  /** Reads the columns {@code notify} and {@code muted_until} of a member's row. */
+  static RoomWishes roomWishes(ResultSet row, int firstColumn) throws SQLException {
+    String level = row.getString(firstColumn);
+    return new RoomWishes(
+        level == null ? null : level(level), Rows.instantOrNull(row, firstColumn + 1));
   }
 
   @Override

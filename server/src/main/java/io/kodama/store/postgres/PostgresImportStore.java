@@ -47,6 +47,7 @@ public final class PostgresImportStore implements ImportStore {
   private static final Sql HAS_OTHERS = Sql.of("imports", "has_messages_outside");
   private static final Sql SET_REFERENCES = Sql.of("imports", "set_references");
   private static final Sql READ_ON = Sql.of("imports", "read_on");
+  private static final Sql READ_MENTIONS = Sql.of("imports", "read_imported_mentions");
   private static final Sql NOTE_RUN = Sql.of("imports", "note_run");
   private static final Sql FIND_RUN = Sql.of("imports", "find_run");
   private static final Sql FORGET_RUNS = Sql.of("imports", "forget_runs");
@@ -393,6 +394,11 @@ public final class PostgresImportStore implements ImportStore {
             statement.setLongs("seqs", references, References::seq);
             statement.setTexts("mentions", references, one -> MessageDetails.write(one.mentions()));
             statement.setLongs("quotes", references, References::quoteSeq);
+            statement.update();
+          }
+          try (Query statement = READ_MENTIONS.on(connection)) {
+            statement.set("room_id", room.value());
+            statement.setLongs("seqs", references, References::seq);
             return statement.update();
           }
         });

@@ -60,6 +60,13 @@ final class PostgresProcess {
    */
   static PostgresProcess start(Path folder, Path bin, List<String> unprivileged, int port)
       throws IOException {
+    return start(folder, bin, unprivileged, port, List.of());
+  }
+
+  /** Starts the server with {@code name=value} settings that replace the usual ones. */
+  static PostgresProcess start(
+      Path folder, Path bin, List<String> unprivileged, int port, List<String> overrides)
+      throws IOException {
     Path data = folder.resolve("data");
     Path file = folder.resolve("postgres.log");
     if (Files.exists(file) && Files.size(file) > LONGEST_LOG) {
@@ -72,6 +79,7 @@ final class PostgresProcess {
     for (String setting : settings(port, System.getProperty("os.name", ""))) {
       command.addAll(List.of("-c", setting));
     }
+    overrides.forEach(setting -> command.addAll(List.of("-c", setting)));
     PostgresProcess started =
         new PostgresProcess(
             new ProcessBuilder(command)

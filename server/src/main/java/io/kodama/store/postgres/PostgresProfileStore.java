@@ -57,7 +57,12 @@ public final class PostgresProfileStore implements ProfileStore {
 
   private static Profile profile(ResultSet row) throws SQLException {
     return new Profile(
-        row.getString(2), status(row), hours(row), row.getString(7), row.getBoolean(11));
+        row.getString(2),
+        status(row),
+        hours(row),
+        row.getString(7),
+        row.getBoolean(11),
+        row.getBoolean(12));
   }
 
   private static @Nullable Status status(ResultSet row) throws SQLException {
@@ -126,7 +131,8 @@ public final class PostgresProfileStore implements ProfileStore {
             : status.emoji() == null && status.text() == null ? null : status,
         hours == null ? before.workingHours() : hours.days().isEmpty() ? null : hours,
         before.pictureId(),
-        before.bot());
+        before.bot(),
+        before.deactivated());
   }
 
   @Override
@@ -141,7 +147,12 @@ public final class PostgresProfileStore implements ProfileStore {
           String id = picture == null ? null : picture.id();
           Profile after =
               new Profile(
-                  before.reading(), before.status(), before.workingHours(), id, before.bot());
+                  before.reading(),
+                  before.status(),
+                  before.workingHours(),
+                  id,
+                  before.bot(),
+                  before.deactivated());
           if (!after.equals(before)) {
             replacePicture(connection, user, picture);
             write(connection, user, after);
