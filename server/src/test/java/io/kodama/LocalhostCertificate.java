@@ -37,6 +37,10 @@ public record LocalhostCertificate(Path store, KeyStore keys) {
       throws IOException, InterruptedException, GeneralSecurityException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+    command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
+    for (String use : List.of("certPbe", "keyPbe", "mac")) { // the password protects nothing here
+      command.add("-J-Dkeystore.pkcs12." + use + "IterationCount=1");
+    }
     command.addAll(List.of("-genkeypair", "-alias", "server", "-keyalg", algorithm));
     command.addAll(List.of("-startdate", begin, "-validity", String.valueOf(days)));
     command.addAll(List.of("-dname", "CN=test", "-ext", "san=dns:localhost"));

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The scenarios that share one server, in small, on one embedded server that runs from the jar that
  * people start.
  */
+@Tag("system")
 class BenchIT {
 
   private static final String KEY = "kdm_0123456789abcdef0123456789abcdef";
@@ -69,6 +71,20 @@ class BenchIT {
   }
 
   @Test
+  void shouldReportCapacityWithoutLosingMessages() throws Exception {
+    Result result =
+        BenchRun.measure(
+            folder, target(), "capacity", "--users", "20", "--rates", "50,100", "--seconds", "1");
+
+    assertThat(result.command()).startsWith("./kodama bench capacity --").doesNotContain(KEY);
+    assertThat(result.reconciliation().sent()).isPositive();
+    assertThat(figure(result, "capacity")).isBetween(0.0, 100.0);
+    assertThat(result.held()).isEqualTo(figure(result, "capacity") > 0);
+  }
+
+  /** A rate holds only if its p99 latency is at most one second, which requires an idle machine. */
+  @Test
+  @Tag("long")
   void shouldFindARateThatHolds() throws Exception {
     Result result = run("capacity", "--users", "20", "--rates", "50,100", "--seconds", "1");
 
@@ -148,9 +164,7 @@ class BenchIT {
 
       tool.destroyForcibly(); // SIGKILL: nothing of its own runs any more
 
-      await()
-          .atMost(Duration.ofSeconds(10))
-          .until(() -> children.stream().noneMatch(ProcessHandle::isAlive));
+      await().until(() -> children.stream().noneMatch(ProcessHandle::isAlive));
     } finally {
       BenchRun.end(tool);
     }

@@ -28,6 +28,14 @@ final class BenchRun {
   /** Runs a scenario to its end; it must hold, and say so in all the ways it has. */
   static Result run(Path folder, List<String> target, String scenario, String... flags)
       throws IOException {
+    Result result = measure(folder, target, scenario, flags);
+    assertThat(result.held()).as("%s %s", result.line(), result.notes()).isTrue();
+    return result;
+  }
+
+  /** Runs a scenario to its end. It must lose no message, but may miss its speed target. */
+  static Result measure(Path folder, List<String> target, String scenario, String... flags)
+      throws IOException {
     Path out = folder.resolve(scenario);
     List<String> arguments = new ArrayList<>(List.of(scenario, "--out", out.toString()));
     arguments.addAll(target);
@@ -40,7 +48,7 @@ final class BenchRun {
     assertThat(out).as("%s%s", text, errors).exists();
     Result result = Result.read(out);
     assertThat(result.reconciliation().problems()).isEmpty();
-    assertThat(status).as(text.toString()).isZero();
+    assertThat(status).as(text.toString()).isEqualTo(result.held() ? 0 : 1);
     assertThat(text.toString().lines().toList().getLast()).isEqualTo(result.line());
     assertThat(out.resolve("report.html")).content().contains("Reconciled:").doesNotContain("src=");
     return result;

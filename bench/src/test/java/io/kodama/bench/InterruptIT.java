@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A run that somebody ends before its time leaves nothing behind. */
+@Tag("system")
 class InterruptIT {
 
   private static final Duration LONG = Duration.ofMinutes(2);

@@ -45,9 +45,10 @@ final class Connection implements WebSocket.Watcher {
   private final Outbound outbound;
   private final long heartbeat;
   private final long answerTimeout;
+  private final TimeSource time;
   private final Thread writer;
-  private long spoke = System.nanoTime();
-  private long asked = spoke;
+  private long spoke;
+  private long asked;
   private long goodbyeUntil;
   private volatile long writingSince = IDLE;
   private volatile boolean ending;
@@ -57,7 +58,11 @@ final class Connection implements WebSocket.Watcher {
   private volatile @Nullable Long moveAt;
 
   Connection(
-      WebSocket socket, Outbound outbound, ServerFrame.Welcome welcome, Duration answerTimeout) {
+      WebSocket socket,
+      Outbound outbound,
+      ServerFrame.Welcome welcome,
+      Duration answerTimeout,
+      TimeSource time) {
     this.socket = socket;
     this.outbound = outbound;
     this.heartbeat =
@@ -65,6 +70,9 @@ final class Connection implements WebSocket.Watcher {
             ? TimeUnit.MILLISECONDS.toNanos(welcome.heartbeatMs())
             : DEFAULT_HEARTBEAT.toNanos();
     this.answerTimeout = answerTimeout.toNanos();
+    this.time = time;
+    this.spoke = time.nanoTime();
+    this.asked = spoke;
     this.writer = Thread.ofVirtual().name("kodama-writer").unstarted(this::write);
   }
 
@@ -85,7 +93,7 @@ final class Connection implements WebSocket.Watcher {
 
   /** The server asks to reconnect after that long. Until then all goes on. */
   void moveAfter(Duration delay) {
-    moveAt = System.nanoTime() + delay.toNanos();
+    moveAt = time.nanoTime() + delay.toNanos();
     outbound.nudge();
   }
 
@@ -99,7 +107,7 @@ final class Connection implements WebSocket.Watcher {
    */
   Ending read(FrameHandler handler, Runnable afterwards) {
     try {
-      socket.readTimeout(Duration.ofNanos(2 * heartbeat));
+      socket.readTimeout(time.realTime(Duration.ofNanos(2 * heartbeat)));
       while (true) {
         codec.parsePosts(socket.receive(this), handler);
         afterwards.run();
@@ -128,7 +136,7 @@ final class Connection implements WebSocket.Watcher {
     }
     Long at = moveAt;
     if (at != null && ending instanceof Ending.Lost lost && !lost.freshToken()) {
-      long remaining = Math.max(0, at - System.nanoTime());
+      long remaining = Math.max(0, at - time.nanoTime());
       return new Ending.Sent(lost.closeCode(), Duration.ofNanos(remaining));
     }
     return ending;
@@ -136,12 +144,12 @@ final class Connection implements WebSocket.Watcher {
 
   @Override
   public void waiting() {
-    patience.waiting(System.nanoTime());
+    patience.waiting(time.nanoTime());
   }
 
   @Override
   public void heard() {
-    long now = System.nanoTime();
+    long now = time.nanoTime();
     patience.heard(now);
     long since = writingSince;
     if (since != IDLE && now - since >= answerTimeout) {
@@ -160,15 +168,15 @@ final class Connection implements WebSocket.Watcher {
     try {
       while (!ending) {
         List<Saying> frames =
-            outbound.take(goodbyeUntil == 0 ? BATCH : 0, untilNextLook(System.nanoTime()));
-        writingSince = System.nanoTime();
+            outbound.take(goodbyeUntil == 0 ? BATCH : 0, untilNextLook(time.nanoTime()));
+        writingSince = time.nanoTime();
         if (socket.answerPing()) {
-          spoke = System.nanoTime();
+          spoke = time.nanoTime();
         }
         for (Saying frame : frames) {
           say(frame);
         }
-        look(System.nanoTime());
+        look(time.nanoTime());
         socket.flush();
         writingSince = IDLE;
       }
@@ -184,7 +192,7 @@ final class Connection implements WebSocket.Watcher {
 
   private void say(Saying frame) throws IOException {
     socket.send(frame.utf8(codec));
-    spoke = System.nanoTime();
+    spoke = time.nanoTime();
   }
 
   private long untilNextLook(long now) {

@@ -72,7 +72,8 @@ final class ConnectionLoop implements Runnable {
     this.outbound = outbound;
     this.news = news;
     this.audience = audience;
-    this.tokens = new Tokens(settings.tokens(), settings.network().answerTimeout());
+    this.tokens =
+        new Tokens(settings.tokens(), settings.network().answerTimeout(), settings.time());
     this.http = new HttpLink(tokens::newest);
     this.state = new ConnectionState.Connecting(settings.network().targets().getFirst().server());
   }
@@ -202,7 +203,7 @@ final class ConnectionLoop implements Runnable {
   }
 
   private Ending connect(Target target, AccessToken token) throws InterruptedException {
-    try (WebSocket opened = new WebSocket(target, settings.random())) {
+    try (WebSocket opened = newSocket(target)) {
       socket = opened;
       if (isClosing()) {
         return closed();
@@ -232,10 +233,17 @@ final class ConnectionLoop implements Runnable {
     }
   }
 
+  private WebSocket newSocket(Target target) {
+    Duration timeout = settings.time().realTime(target.timeout());
+    return new WebSocket(
+        new Target(target.server(), target.from(), target.tls(), timeout, target.maxMessageBytes()),
+        settings.random());
+  }
+
   /** The first message that has a welcome, or anything but a refusal, in it. */
   private Greeting greeting(WebSocket opened) throws IOException {
     Greeting greeting = new Greeting();
-    opened.readTimeout(settings.network().answerTimeout());
+    opened.readTimeout(settings.time().realTime(settings.network().answerTimeout()));
     refusal = "";
     while (!greeting.isOver()) {
       codec.parsePosts(opened.receive(new WebSocket.Watcher() {}), greeting);
@@ -255,7 +263,8 @@ final class ConnectionLoop implements Runnable {
       throws InterruptedException {
     long since = System.nanoTime();
     Connection served =
-        new Connection(opened, outbound, welcome, settings.network().answerTimeout());
+        new Connection(
+            opened, outbound, welcome, settings.network().answerTimeout(), settings.time());
     Renewal renewal = new Renewal(token, tokens, outbound, settings, InstantSource.system());
     Reception reception =
         new Reception(outbound, news, audience, renewal::welcomed, served::moveAfter);

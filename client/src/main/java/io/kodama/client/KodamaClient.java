@@ -50,6 +50,7 @@ public final class KodamaClient implements AutoCloseable {
   private final boolean hearsChanges;
   private final ConnectionLoop loop;
   private final Thread thread;
+  private final TimeSource time;
 
   private KodamaClient(Settings settings, Builder parts) {
     this.outbound = new Outbound(parts.outbox, settings.bounds(), settings.random());
@@ -57,6 +58,7 @@ public final class KodamaClient implements AutoCloseable {
         new ChangeQueue(parts.changeStore, settings.bounds().maxPending(), settings.random());
     this.timelines = new Timelines(wanted, settings.random());
     this.hearsChanges = settings.changes();
+    this.time = settings.time();
     Audience audience = new Audience(parts.listener);
     RoomFeeds feeds =
         new RoomFeeds(settings.start(), settings.bounds().maxAhead(), parts.cursors, outbound::ask);
@@ -278,9 +280,9 @@ public final class KodamaClient implements AutoCloseable {
     loop.close();
     if (Thread.currentThread() != thread) {
       try {
-        if (!thread.join(CLOSE_WAIT)) {
+        if (!thread.join(time.realTime(CLOSE_WAIT))) {
           loop.abort();
-          thread.join(CLOSE_WAIT);
+          thread.join(time.realTime(CLOSE_WAIT));
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
@@ -306,6 +308,7 @@ public final class KodamaClient implements AutoCloseable {
     private Duration connectTimeout = Duration.ofSeconds(10);
     private Duration answerTimeout = Duration.ofSeconds(30);
     private RandomGenerator random = new SecureRandom();
+    private TimeSource time = TimeSource.SYSTEM;
     private @Nullable InetAddress from;
     private @Nullable SSLContext tls;
 
@@ -450,6 +453,12 @@ public final class KodamaClient implements AutoCloseable {
       return this;
     }
 
+    /** Replaces the time source, for tests. */
+    Builder time(TimeSource source) {
+      this.time = source;
+      return this;
+    }
+
     /**
      * Loads the stores, and begins to connect; does not wait for the connection. A client is
      * connected once: its stores are closed with it.
@@ -468,7 +477,8 @@ public final class KodamaClient implements AutoCloseable {
               start,
               backoff,
               bounds,
-              random);
+              random,
+              time);
       KodamaClient client = new KodamaClient(settings, this);
       client.thread.start();
       return client;

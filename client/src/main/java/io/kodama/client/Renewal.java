@@ -59,7 +59,8 @@ final class Renewal implements Runnable {
         do {
           outbound.renew(settings.hello(token));
         } while (!welcomed.tryAcquire(
-            settings.network().answerTimeout().toNanos(), TimeUnit.NANOSECONDS));
+            settings.time().realTime(settings.network().answerTimeout()).toNanos(),
+            TimeUnit.NANOSECONDS));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the connection is gone

@@ -20,7 +20,8 @@ record Settings(
     Start start,
     Backoff backoff,
     Bounds bounds,
-    RandomGenerator random) {
+    RandomGenerator random,
+    TimeSource time) {
 
   /** What a connection begins with. */
   Saying hello(AccessToken token) {

@@ -17,13 +17,15 @@ final class Tokens {
 
   private final TokenSupplier supplier;
   private final Duration timeout;
+  private final TimeSource time;
   private final AtomicReference<@Nullable FutureTask<AccessToken>> asking = new AtomicReference<>();
   private volatile String newest = "";
   private volatile boolean stopped;
 
-  Tokens(TokenSupplier supplier, Duration timeout) {
+  Tokens(TokenSupplier supplier, Duration timeout, TimeSource time) {
     this.supplier = supplier;
     this.timeout = timeout;
+    this.time = time;
   }
 
   String newest() {
@@ -47,6 +49,7 @@ final class Tokens {
    * @throws Exception what the supplier throws, and {@link TimeoutException}
    */
   AccessToken token(Need need) throws Exception {
+    Duration limit = time.realTime(timeout);
     FutureTask<AccessToken> task = new FutureTask<>(() -> supplier.token(need));
     asking.set(task);
     if (stopped) {
@@ -54,7 +57,7 @@ final class Tokens {
     }
     Thread.ofVirtual().name("kodama-token").start(task);
     try {
-      AccessToken token = task.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      AccessToken token = task.get(limit.toNanos(), TimeUnit.NANOSECONDS);
       newest = token.value();
       return token;
     } catch (ExecutionException e) {

@@ -100,10 +100,12 @@ class ChangesIT extends LiveClientFixture {
     awaitTheSameAsAFreshRead(timeline);
     assertThat(server.requests()).noneMatch(line -> line.contains("/changes"));
 
-    server.connection().drop();
-    server.edit("a", 1, "meanwhile");
-    server.delete("a", 2);
-    server.react("a", 3, "other", "👍", true);
+    whileDisconnected(
+        () -> {
+          server.edit("a", 1, "meanwhile");
+          server.delete("a", 2);
+          server.react("a", 3, "other", "👍", true);
+        });
     awaitTheSameAsAFreshRead(timeline);
     assertThat(server.requests()).filteredOn(line -> line.contains("/changes")).hasSize(1);
   }
@@ -135,9 +137,11 @@ class ChangesIT extends LiveClientFixture {
     Timeline timeline = online(builder().changes(room -> 4)).timeline("a", () -> {});
     await().untilAsserted(() -> assertThat(timeline.posts()).hasSize(5));
     timeline.close();
-    server.connection().drop();
-    server.edit("a", 1, "nobody has it");
-    server.edit("a", 5, "it is kept");
+    whileDisconnected(
+        () -> {
+          server.edit("a", 1, "nobody has it");
+          server.edit("a", 5, "it is kept");
+        });
 
     await()
         .untilAsserted(

@@ -7,6 +7,7 @@ import io.kodama.client.fake.Behaviour;
 import io.kodama.client.fake.FakeConnection;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.Message;
+import io.kodama.client.frame.ServerFrame;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,11 +24,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Telling a dead server from a quiet one, and from a slow listener. */
 class HeartbeatIT extends LiveClientFixture {
 
+  private static final Duration HEARTBEAT = Duration.ofMillis(40);
+
+  private int pings() {
+    return server.heard(ClientFrame.Ping.class).size();
+  }
+
+  /** Advances the clock by one heartbeat at a time, and waits for the ping that each one causes. */
+  private void passHeartbeats(int count) {
+    for (int i = 0; i < count; i++) {
+      int before = pings();
+      time.advance(HEARTBEAT);
+      await().until(() -> pings() > before);
+    }
+  }
+
   @Test
   void shouldGiveUpAServerThatIsSilentForTwoHeartbeats() {
-    server.heartbeat(100);
+    server.heartbeat(HEARTBEAT.toMillis());
+    time.expireNext(HEARTBEAT.multipliedBy(2), () -> pings() > 0);
     online(builder());
     behave(deaf());
+    time.advance(HEARTBEAT);
     awaitConnections(2);
 
     assertThat(server.connections().getFirst().heard(ClientFrame.Ping.class)).isNotEmpty();
@@ -35,12 +54,10 @@ class HeartbeatIT extends LiveClientFixture {
 
   @Test
   void shouldKeepAnIdleConnection() {
-    server.heartbeat(250);
+    server.heartbeat(HEARTBEAT.toMillis());
     online(builder());
 
-    await()
-        .untilAsserted(
-            () -> assertThat(server.heard(ClientFrame.Ping.class)).hasSizeGreaterThan(4));
+    passHeartbeats(5);
     assertThat(server.connections()).hasSize(1);
   }
 
@@ -56,28 +73,33 @@ class HeartbeatIT extends LiveClientFixture {
 
   @Test
   void shouldNotBlameTheServerForASlowListener() throws InterruptedException {
-    server.heartbeat(250);
+    server.heartbeat(HEARTBEAT.toMillis());
+    CountDownLatch entered = new CountDownLatch(1);
     CountDownLatch release = new CountDownLatch(1);
     Heard slow =
         new Heard() {
           @Override
           public void onMessage(Message message) {
+            entered.countDown();
             try {
-              assertThat(release.await(10, TimeUnit.SECONDS)).isTrue();
+              assertThat(release.await(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
             } catch (InterruptedException e) {
               Thread.currentThread().interrupt();
             }
             super.onMessage(message);
           }
         };
-    KodamaClient client = online(builder().listener(slow).answerTimeout(Duration.ofMillis(600)));
+    KodamaClient client = online(builder().listener(slow).answerTimeout(HEARTBEAT.multipliedBy(2)));
     server.post("a", "slow to take");
+    assertThat(entered.await(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
     CompletionStage<Ack> ack = client.send("b", "its ack lies unread");
+    await().until(() -> !server.heard(ClientFrame.Send.class).isEmpty());
     // Five times its heartbeat and more than the answer timeout: the client itself still says it
     // lives.
-    await()
-        .untilAsserted(
-            () -> assertThat(server.heard(ClientFrame.Ping.class)).hasSizeGreaterThan(4));
+    passHeartbeats(5);
+    // Once this marker arrives, no write that began before the last advance is still in progress.
+    client.typing("b", true);
+    await().until(() -> !server.heard(ClientFrame.Typing.class).isEmpty());
     release.countDown();
 
     done(ack);
@@ -96,7 +118,7 @@ class HeartbeatIT extends LiveClientFixture {
             while (connection.number() == 1 && over.getCount() > 0) {
               try {
                 if (!over.await(50, TimeUnit.MILLISECONDS) && talking) {
-                  connection.say(FakeConnection.frame("confetti"));
+                  connection.say(new ServerFrame.Typing("a", "other", true));
                 }
               } catch (InterruptedException | UncheckedIOException e) {
                 return Fate.DROP;
@@ -105,29 +127,51 @@ class HeartbeatIT extends LiveClientFixture {
             return Fate.ACK;
           }
         });
+    Duration answerTimeout = Duration.ofSeconds(30);
+    // Time that passes inside the listener counts against a blocked write, but not against an ack.
+    Heard listener =
+        new Heard() {
+          @Override
+          public void onTyping(ServerFrame.Typing typing) {
+            time.advance(answerTimeout);
+          }
+        };
+    AtomicBoolean queued = new AtomicBoolean();
+    if (!talking) {
+      time.expireNext(Duration.ofMillis(2 * 300), queued::get);
+    }
     KodamaClient client =
-        online(builder().maxInFlight(1_000).answerTimeout(Duration.ofMillis(600)));
+        online(builder().listener(listener).maxInFlight(1_000).answerTimeout(answerTimeout));
     List<CompletionStage<Ack>> acks = new ArrayList<>();
     for (int i = 0; i < 450; i++) {
       acks.add(client.send("room" + i, "🌲".repeat(4_000))); // 7 MB, more than the system buffers
     }
+    queued.set(true);
+
     awaitConnections(2);
     over.countDown();
 
     acks.forEach(LiveClientFixture::done);
-    assertThat(heard.states(Waiting.class).getFirst().cause())
+    assertThat(listener.states(Waiting.class).getFirst().cause())
         .contains(talking ? "takes nothing" : "silent");
   }
 
   @Test
   void shouldGiveUpAServerThatOwesAnAck() {
-    behave(swallowing());
-    server.heartbeat(3_000);
-    KodamaClient client = online(builder().answerTimeout(Duration.ofMillis(400)));
+    behave(
+        new Behaviour() {
+          @Override
+          public Fate send(FakeConnection connection, ClientFrame.Send send) {
+            return connection.number() == 1 ? Fate.SWALLOW : Fate.ACK;
+          }
+        });
+    Duration answerTimeout = Duration.ofMillis(40);
+    KodamaClient client = online(builder().answerTimeout(answerTimeout));
     CompletionStage<Ack> ack = client.send("a", "x");
-    awaitConnections(2);
-    behave(new Behaviour() {});
 
+    time.advanceUntil(answerTimeout.dividedBy(2), () -> !heard.states(Waiting.class).isEmpty());
+
+    awaitConnections(2);
     done(ack);
     assertThat(heard.states(Waiting.class).getFirst().cause()).contains("no ack");
   }

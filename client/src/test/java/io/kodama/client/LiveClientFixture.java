@@ -11,9 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -23,10 +25,14 @@ import org.junit.jupiter.api.AfterEach;
  */
 abstract class LiveClientFixture {
 
-  static final Duration SOON = Duration.ofSeconds(10);
+  static final Duration SOON = Duration.ofSeconds(60);
+
+  /** Reduces every randomized retry delay to its minimum of one millisecond. */
+  static final RandomGenerator SHORTEST_BACKOFF = () -> 0;
 
   final FakeServer server = new FakeServer().room("a", "b");
   final Heard heard = new Heard();
+  final ManualTime time = new ManualTime();
   private final List<KodamaClient> clients = new ArrayList<>();
 
   @AfterEach
@@ -36,7 +42,7 @@ abstract class LiveClientFixture {
   }
 
   static ConditionFactory await() {
-    return Awaitility.await().atMost(SOON).pollInterval(Duration.ofMillis(5));
+    return Awaitility.await().pollInterval(Duration.ofMillis(5));
   }
 
   static Behaviour swallowing() {
@@ -69,6 +75,7 @@ abstract class LiveClientFixture {
   KodamaClient.Builder builder(TokenSupplier tokens) {
     return KodamaClient.builder(server.uri(), tokens, "test")
         .listener(heard)
+        .time(time)
         .backoff(new Backoff(Duration.ofMillis(5), Duration.ofMillis(50)));
   }
 
@@ -82,6 +89,24 @@ abstract class LiveClientFixture {
     KodamaClient client = connect(builder);
     done(client.online());
     return client;
+  }
+
+  /** Drops the connection, and accepts no new one until the action has run. */
+  void whileDisconnected(Runnable action) {
+    CompletableFuture<Integer> status = new CompletableFuture<>();
+    behave(
+        new Behaviour() {
+          @Override
+          public int upgrade(int connection) {
+            return status.join();
+          }
+        });
+    server.connection().drop();
+    try {
+      action.run();
+    } finally {
+      status.complete(101);
+    }
   }
 
   void awaitConnections(int number) {

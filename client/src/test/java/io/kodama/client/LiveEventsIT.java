@@ -10,6 +10,7 @@ import io.kodama.client.frame.ErrorCode;
 import io.kodama.client.frame.Keep;
 import io.kodama.client.frame.LiveEvent;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -141,10 +142,13 @@ class LiveEventsIT extends LiveClientFixture {
 
   @Test
   void shouldSayWhyNot() {
-    KodamaClient client = online(builder());
+    // Connect after both calls, so that the server receives and rejects the unknown room once.
+    CompletableFuture<AccessToken> token = new CompletableFuture<>();
+    KodamaClient client = connect(builder(need -> token.get()));
     Ear ear = new Ear();
     client.watch("elsewhere", ear);
     client.watch("a", ear);
+    token.complete(new AccessToken("token", null));
     await().untilAsserted(() -> assertThat(ear.refusals).hasSize(1));
     awaitWatched("a");
 

@@ -41,9 +41,11 @@ class RandomFaultsIT extends LiveClientFixture {
     Faults faults = new Faults(new Random(seed + 1000));
     ROOMS.forEach(server::room);
     server.heartbeat(80).pages(dice.nextInt(4), 2).behaving(faults);
+    // The timeouts are real: one that expires by accident is another fault to recover from.
     KodamaClient client =
         connect(
             builder()
+                .time(TimeSource.SYSTEM)
                 .start(Start.FIRST)
                 .maxAhead(1 + dice.nextInt(20))
                 .maxInFlight(1 + dice.nextInt(8))
@@ -67,9 +69,7 @@ class RandomFaultsIT extends LiveClientFixture {
         faults.endConnection(server);
       }
     }
-    await()
-        .atMost(Duration.ofSeconds(20))
-        .untilAsserted(() -> assertThat(acks).allMatch(CompletableFuture::isDone));
+    await().untilAsserted(() -> assertThat(acks).allMatch(CompletableFuture::isDone));
     acks.forEach(LiveClientFixture::done);
     faults.stop();
     server.connections().forEach(FakeConnection::drop);
@@ -81,7 +81,6 @@ class RandomFaultsIT extends LiveClientFixture {
           .extracting(Message::clientId)
           .isEqualTo(sent.getOrDefault(room, List.of()));
       await()
-          .atMost(Duration.ofSeconds(20))
           .untilAsserted(
               () ->
                   assertThat(heard.seqs(room))

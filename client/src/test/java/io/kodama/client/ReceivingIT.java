@@ -148,7 +148,7 @@ class ReceivingIT extends LiveClientFixture {
           }
         });
     server.postUntold("a", 3);
-    online(builder().start(Start.FIRST));
+    online(builder().start(Start.FIRST).random(SHORTEST_BACKOFF));
 
     await().untilAsserted(() -> assertThat(heard.seqs("a")).containsExactly(1L, 2L, 3L));
     assertThat(server.connections()).hasSize(1);
@@ -169,7 +169,7 @@ class ReceivingIT extends LiveClientFixture {
           }
         });
     server.postUntold("a", 3);
-    online(builder().start(Start.FIRST));
+    online(builder().start(Start.FIRST).random(SHORTEST_BACKOFF));
 
     await().untilAsserted(() -> assertThat(heard.errors).hasSize(1));
     assertThat(server.heard(ClientFrame.Sync.class)).hasSize(3);

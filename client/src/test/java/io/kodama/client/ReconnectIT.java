@@ -9,6 +9,7 @@ import io.kodama.client.fake.FakeConnection;
 import io.kodama.client.fake.FakeServer;
 import io.kodama.client.frame.ClientFrame;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -146,23 +147,24 @@ class ReconnectIT extends LiveClientFixture {
 
   @Test
   void shouldNotWaitForeverForTheSupplier() {
-    AtomicInteger calls = new AtomicInteger();
+    Duration answerTimeout = Duration.ofMillis(40);
+    time.expireNext(answerTimeout);
     online(
         builder(
                 need -> {
-                  if (calls.incrementAndGet() == 1) {
+                  if (heard.states(Waiting.class).isEmpty()) {
                     new CountDownLatch(1).await();
                   }
                   return new AccessToken("t", null);
                 })
-            .answerTimeout(Duration.ofMillis(400)));
+            .answerTimeout(answerTimeout));
 
     assertThat(heard.states(Waiting.class)).hasSize(1);
   }
 
   @Test
   void shouldLeaveTheServerInPeaceForAsLongAsItAsks() {
-    server.retryAfter("7");
+    server.retryAfter("700");
     behave(
         new Behaviour() {
           @Override
@@ -174,12 +176,15 @@ class ReconnectIT extends LiveClientFixture {
 
     await().untilAsserted(() -> assertThat(heard.states(Waiting.class)).hasSize(1));
     Waiting waiting = heard.states(Waiting.class).getFirst();
-    assertThat(waiting.delay()).isBetween(Duration.ofSeconds(7), Duration.ofSeconds(8));
+    assertThat(waiting.delay()).isBetween(Duration.ofSeconds(700), Duration.ofSeconds(701));
     assertThat(waiting.cause()).contains("503");
   }
 
   @Test
   void shouldGoToTheNextServerWhenOneIsSilent() {
+    Duration connectTimeout = Duration.ofMillis(100);
+    Duration answerTimeout = Duration.ofMillis(40);
+    time.expireNext(connectTimeout);
     behave(
         new Behaviour() {
           @Override
@@ -192,6 +197,12 @@ class ReconnectIT extends LiveClientFixture {
       deaf.behaving(
           new Behaviour() {
             @Override
+            public int upgrade(int connection) {
+              time.expireNext(answerTimeout);
+              return 101;
+            }
+
+            @Override
             public boolean hello(FakeConnection connection, ClientFrame.Hello hello) {
               return false;
             }
@@ -199,8 +210,8 @@ class ReconnectIT extends LiveClientFixture {
       online(
           builder()
               .servers(List.of(server.uri(), deaf.uri(), good.uri()))
-              .connectTimeout(Duration.ofMillis(500))
-              .answerTimeout(Duration.ofMillis(500)));
+              .connectTimeout(connectTimeout)
+              .answerTimeout(answerTimeout));
 
       assertThat(good.connections()).hasSize(1);
       assertThat(heard.states(ConnectionState.Connecting.class))
@@ -211,11 +222,15 @@ class ReconnectIT extends LiveClientFixture {
 
   @Test
   void shouldReconnectWhenTheServerAsksAndServeUntilThen() {
+    server.heartbeat(40);
     KodamaClient client = online(builder().backoff(new Backoff(SOON, SOON)));
     FakeConnection first = server.connection();
     first.say(FakeConnection.frame("reconnect").put("after_ms", 600));
     done(client.send("a", "still here"));
     assertThat(server.connections()).hasSize(1);
+
+    time.advance(Duration.ofMillis(600));
+
     awaitConnections(2);
 
     assertThat(first.closeCode()).isEqualTo(CloseCode.NORMAL);
@@ -227,7 +242,7 @@ class ReconnectIT extends LiveClientFixture {
 
   @Test
   void shouldNotWaitBetweenTheMovesOfAnUpgradeButBetweenThoseWithoutEnd() {
-    online(builder().backoff(new Backoff(Duration.ofMinutes(1), Duration.ofMinutes(1))));
+    online(builder().backoff(new Backoff(Duration.ofHours(1), Duration.ofHours(1))));
     for (int moves = 1; moves <= 4; moves++) {
       int so = moves;
       await()
@@ -244,14 +259,17 @@ class ReconnectIT extends LiveClientFixture {
 
   @Test
   void shouldKeepToTheMomentThatTheServerChoseWhenItClosesEarlier() {
-    online(builder().backoff(new Backoff(Duration.ofMillis(1), Duration.ofMillis(1))));
+    KodamaClient client =
+        online(builder().backoff(new Backoff(Duration.ofMillis(1), Duration.ofMillis(1))));
     server.connection().say(FakeConnection.frame("reconnect").put("after_ms", 3_000));
+    done(client.send("a", "acknowledged after the reconnect frame"));
+    time.advance(Duration.ofSeconds(1));
     server.connection().close(CloseCode.RESTARTING);
     await().untilAsserted(() -> assertThat(heard.states(Waiting.class)).hasSize(1));
 
     Waiting waiting = heard.states(Waiting.class).getFirst();
     assertThat(waiting.closeCode()).isEqualTo(CloseCode.RESTARTING);
-    assertThat(waiting.delay()).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(3));
+    assertThat(waiting.delay()).isEqualTo(Duration.ofSeconds(2));
   }
 
   @Test
@@ -259,9 +277,16 @@ class ReconnectIT extends LiveClientFixture {
     KodamaClient client = online(builder());
     FakeConnection first = server.connection();
     behave(deaf());
+    first.ignoreClose();
     first.say(FakeConnection.frame("reconnect").put("after_ms", 0));
     await().untilAsserted(() -> assertThat(first.closeCode()).isEqualTo(CloseCode.NORMAL));
     behave(new Behaviour() {});
+    time.advance(Duration.ofSeconds(2));
+    try {
+      first.ping("wakes the writer");
+    } catch (UncheckedIOException e) {
+      // The writer has already checked the clock and closed the socket.
+    }
 
     awaitConnections(2);
     done(client.send("a", "back"));

@@ -8,7 +8,7 @@ import io.kodama.client.fake.FakeConnection;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.Message;
 import io.kodama.client.frame.ServerFrame;
-import java.net.URI;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,9 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** What is neither sent nor received as a message. */
 class RequestsIT extends LiveClientFixture {
-
-  /** Where nobody listens. */
-  private static final URI NOBODY = URI.create("http://127.0.0.1:9");
 
   @Test
   void shouldHandOnWhatMembersDo() {
@@ -127,16 +124,20 @@ class RequestsIT extends LiveClientFixture {
             return !(frame instanceof ClientFrame.Sync);
           }
         });
-    server.heartbeat(3_000);
-    try (KodamaClient alone =
-        KodamaClient.builder(NOBODY, TokenSupplier.fixed("token"), "device").connect()) {
+    TokenSupplier unavailable =
+        need -> {
+          throw new IOException("no network");
+        };
+    try (KodamaClient alone = KodamaClient.builder(server.uri(), unavailable, "device").connect()) {
       assertThat(failure(alone.history("a", 0, 10))).isInstanceOf(DisconnectedException.class);
     }
-    KodamaClient client = online(builder().answerTimeout(Duration.ofMillis(400)));
+    Duration answerTimeout = Duration.ofMillis(40);
+    KodamaClient client = online(builder().answerTimeout(answerTimeout));
 
     assertThat(failure(client.history("secret", 0, 10))).isInstanceOf(RefusedException.class);
     CompletionStage<ServerFrame.SyncPage> unanswered = client.history("a", 0, 10);
     CompletionStage<ServerFrame.SyncPage> unasked = client.history("a", 10, 10);
+    time.advanceUntil(answerTimeout.dividedBy(2), unanswered.toCompletableFuture()::isDone);
     assertThat(failure(unanswered)).isInstanceOf(RequestTimeoutException.class);
     assertThat(failure(unasked)).isInstanceOf(DisconnectedException.class);
   }
@@ -156,7 +157,7 @@ class RequestsIT extends LiveClientFixture {
           }
         });
     server.postUntold("a", 2);
-    KodamaClient client = online(builder());
+    KodamaClient client = online(builder().random(SHORTEST_BACKOFF));
 
     assertThat(done(client.history("a", 0, 10)).messages()).hasSize(2);
   }
@@ -193,14 +194,19 @@ class RequestsIT extends LiveClientFixture {
             return true;
           }
         });
+    Duration answerTimeout = Duration.ofMillis(40);
     TokenSupplier supplier =
         need -> {
           needs.add(need);
           int number = tokens.incrementAndGet();
+          if (number == 2) {
+            // Only the wait for the response to the rejected hello expires.
+            time.expireNext(answerTimeout, () -> server.heard(ClientFrame.Hello.class).size() == 2);
+          }
           Instant expiresAt = Instant.now().plusMillis(number == 1 ? 600 : 600_000);
           return new AccessToken("t" + number, expiresAt);
         };
-    KodamaClient client = online(builder(supplier).answerTimeout(Duration.ofMillis(500)));
+    KodamaClient client = online(builder(supplier).answerTimeout(answerTimeout));
 
     await()
         .untilAsserted(

@@ -49,7 +49,8 @@ class SendingIT extends LiveClientFixture {
             };
           }
         });
-    KodamaClient client = online(builder());
+    KodamaClient client = online(builder().random(SHORTEST_BACKOFF));
+
     Ack ack = done(client.send("a", "once"));
 
     assertThat(server.log("a")).hasSize(1);
@@ -180,9 +181,12 @@ class SendingIT extends LiveClientFixture {
       client.send("a", "a" + i);
       client.send("b", "b" + i);
     }
+    // The first marker can overtake messages in its batch. The second one follows that batch.
     client.read("a", 1);
+    await().until(() -> !server.heard(ClientFrame.Read.class).isEmpty());
+    client.typing("a", true);
+    await().until(() -> !server.heard(ClientFrame.Typing.class).isEmpty());
 
-    await().untilAsserted(() -> assertThat(server.heard(ClientFrame.Send.class)).hasSize(3));
     assertThat(server.heard(ClientFrame.Send.class))
         .extracting(ClientFrame.Send::content)
         .containsExactly("a0", "b0", "a1");

@@ -45,6 +45,7 @@ public final class PasswordHasher {
   private final SecureRandom random = new SecureRandom();
   private final Semaphore slots;
   private final Duration maxWait;
+  private final int memoryKib;
   private final String nobodysHash;
 
   /**
@@ -52,6 +53,14 @@ public final class PasswordHasher {
    * @param maxWait how long a call waits for its turn
    */
   public PasswordHasher(int maxConcurrent, Duration maxWait) {
+    this(maxConcurrent, maxWait, MEMORY_KIB);
+  }
+
+  /**
+   * @param memoryKib the memory cost of new hashes; only tests lower it
+   */
+  PasswordHasher(int maxConcurrent, Duration maxWait, int memoryKib) {
+    this.memoryKib = memoryKib;
     this.slots = new Semaphore(maxConcurrent, true);
     this.maxWait = maxWait;
     this.nobodysHash = encode("nobody");
@@ -98,11 +107,11 @@ public final class PasswordHasher {
   private String encode(String password) {
     byte[] salt = new byte[SALT_BYTES];
     random.nextBytes(salt);
-    byte[] hash = argon2(password, salt, MEMORY_KIB, PASSES, LANES, HASH_BYTES);
+    byte[] hash = argon2(password, salt, memoryKib, PASSES, LANES, HASH_BYTES);
     Base64.Encoder base64 = Base64.getEncoder().withoutPadding();
     return "$argon2id$v=19$m=%d,t=%d,p=%d$%s$%s"
         .formatted(
-            MEMORY_KIB, PASSES, LANES, base64.encodeToString(salt), base64.encodeToString(hash));
+            memoryKib, PASSES, LANES, base64.encodeToString(salt), base64.encodeToString(hash));
   }
 
   private static boolean matches(String password, String stored) {

@@ -27,11 +27,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConfigSources {
 
-  /** What the command {@code kodama} reads, for the JVM. */
-  private static final String OF_LAUNCHER = "KODAMA_JAVA_OPTS";
-
   /** Names the file of settings where no flag does. */
   public static final String FILE_VARIABLE = "KODAMA_CONFIG";
+
+  /** Names a folder in which embedded servers share the extracted PostgreSQL programs. */
+  public static final String POSTGRES_CACHE_VARIABLE = "KODAMA_POSTGRES_CACHE";
+
+  /** Variables that are valid although they name no setting. */
+  private static final Set<String> OTHER_VARIABLES =
+      Set.of("KODAMA_JAVA_OPTS", FILE_VARIABLE, POSTGRES_CACHE_VARIABLE);
 
   private static final String IN_FILE = "_FILE";
 
@@ -119,9 +123,7 @@ public final class ConfigSources {
                 warnings.add(name + " is not used, because " + secret.variable() + " is set too");
               } else if (secret != null) {
                 secretIn(value, name).ifPresent(text -> put(secret.key(), text, name));
-              } else if (name.startsWith("KODAMA_")
-                  && !name.equals(OF_LAUNCHER)
-                  && !name.equals(FILE_VARIABLE)) {
+              } else if (name.startsWith("KODAMA_") && !OTHER_VARIABLES.contains(name)) {
                 warnings.add(
                     name
                         + " is set in the environment, but there is no such setting"

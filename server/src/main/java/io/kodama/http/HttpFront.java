@@ -59,13 +59,19 @@ public final class HttpFront {
   public record Handlers(
       @Nullable Handler<HttpServerRequest> gateway, @Nullable Handler<HttpServerRequest> api) {}
 
+  /** Blocks for as long as a stopping server keeps answering requests. */
+  @FunctionalInterface
+  interface StopDelay {
+    void await() throws InterruptedException;
+  }
+
   private final Vertx vertx;
   private final HttpConfig config;
   private final @Nullable X509KeyManager certificate;
   private final Readiness readiness;
   private final Metrics metrics;
   private final Handlers handlers;
-  private final Duration farewell;
+  private final StopDelay stopDelay;
   private final ConnectionLimit connectionLimit;
   private final MetricsAccess metricsAccess;
   private final ProxyHints hints;
@@ -88,6 +94,26 @@ public final class HttpFront {
       Handlers handlers,
       RateLimiter limiter,
       Duration farewell) {
+    this(
+        vertx,
+        config,
+        certificate,
+        readiness,
+        metrics,
+        handlers,
+        limiter,
+        () -> Thread.sleep(farewell));
+  }
+
+  HttpFront(
+      Vertx vertx,
+      HttpConfig config,
+      @Nullable X509KeyManager certificate,
+      Readiness readiness,
+      Metrics metrics,
+      Handlers handlers,
+      RateLimiter limiter,
+      StopDelay stopDelay) {
     this.vertx = vertx;
     this.config = config;
     this.certificate = certificate;
@@ -98,7 +124,7 @@ public final class HttpFront {
     this.readiness = readiness;
     this.metrics = metrics;
     this.handlers = handlers;
-    this.farewell = farewell;
+    this.stopDelay = stopDelay;
   }
 
   /** How many event loops share the port. */
@@ -157,7 +183,7 @@ public final class HttpFront {
     deploymentId = null;
     if (id != null) {
       leaving = true;
-      Thread.sleep(farewell);
+      stopDelay.await();
       vertx
           .undeploy(id)
           .toCompletionStage()

@@ -31,6 +31,7 @@ public final class StoredDelay implements Congestion {
   private final QueueDelay delay;
   private final MessageStore messages;
   private final LongSupplier nanoTime;
+  private final Duration storeTimeout;
 
   /** A draft that takes longer is looked for, so often. */
   private final Duration pace;
@@ -44,6 +45,16 @@ public final class StoredDelay implements Congestion {
    * @param nanoTime {@link System#nanoTime}
    */
   public StoredDelay(int partitions, Duration limit, MessageStore messages, LongSupplier nanoTime) {
+    this(partitions, limit, messages, nanoTime, PATIENCE);
+  }
+
+  StoredDelay(
+      int partitions,
+      Duration limit,
+      MessageStore messages,
+      LongSupplier nanoTime,
+      Duration storeTimeout) {
+    this.storeTimeout = storeTimeout;
     this.delay = new QueueDelay(partitions, limit, ALWAYS, nanoTime);
     this.messages = messages;
     this.nanoTime = nanoTime;
@@ -66,7 +77,7 @@ public final class StoredDelay implements Congestion {
     FutureTask<Set<MessageKey>> question = new FutureTask<>(() -> messages.stored(late));
     Thread.ofVirtual().name("stored-delay").start(question);
     try {
-      question.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS).forEach(delay::arrived);
+      question.get(storeTimeout.toMillis(), TimeUnit.MILLISECONDS).forEach(delay::arrived);
       isAway = false;
     } catch (ExecutionException e) {
       if (!(e.getCause() instanceof StoreUnavailableException)) {

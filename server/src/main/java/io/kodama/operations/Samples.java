@@ -69,7 +69,7 @@ public final class Samples implements AutoCloseable {
   public void start() {
     long interval = INTERVAL.toMillis();
     long first = interval - clock.millis() % interval;
-    timer.scheduleAtFixedRate(this::tick, first, interval, TimeUnit.MILLISECONDS);
+    timer.scheduleAtFixedRate(this::runOnce, first, interval, TimeUnit.MILLISECONDS);
   }
 
   /** The newest sample of each process. */
@@ -89,7 +89,8 @@ public final class Samples implements AutoCloseable {
     timer.shutdownNow();
   }
 
-  private void tick() {
+  /** Aggregates the previous slot and posts the sample for the current one. */
+  void runOnce() {
     try {
       Instant slot = slot(clock.instant().plusMillis(INTERVAL.toMillis() / 4));
       board

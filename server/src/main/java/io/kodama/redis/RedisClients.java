@@ -19,6 +19,7 @@ import io.lettuce.core.api.async.RedisAsyncCommands;
 import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.codec.RedisCodec;
 import io.lettuce.core.codec.StringCodec;
+import io.lettuce.core.protocol.RedisCommand;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.lettuce.core.resource.ClientResources;
 import io.lettuce.core.resource.Delay;
@@ -35,7 +36,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -75,22 +75,20 @@ public final class RedisClients implements AutoCloseable {
   private final RedisClient client;
   private final Sockets sockets;
   private final StatefulRedisConnection<String, byte[]> connection;
-  private final ScheduledThreadPoolExecutor timer;
+  private final RedisTiming timing;
   private final BackgroundJob timerJob = new BackgroundJob("redis-timer");
   private volatile long lastPulseNanos;
   private volatile boolean closed;
 
-  private RedisClients(ClientResources resources, RedisClient client, Sockets sockets) {
+  private RedisClients(
+      ClientResources resources, RedisClient client, Sockets sockets, RedisTiming timing) {
     this.resources = resources;
+    this.timing = timing;
     this.client = client;
     this.sockets = sockets;
     this.connection = patiently(() -> firstConnection(client, sockets.replaceable));
     RedisChecks.rejectClusterMode(connection);
-    this.timer =
-        new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().daemon().name("kodama-redis-timer").factory());
-    timer.setRemoveOnCancelPolicy(true);
-    this.lastPulseNanos = System.nanoTime();
+    this.lastPulseNanos = timing.nanoTime();
     every(Duration.ofMillis(PULSE_MILLIS), this::pulse);
   }
 
@@ -124,15 +122,20 @@ public final class RedisClients implements AutoCloseable {
    * @throws ConfigException if Redis is in cluster mode, or the Sentinels reject the credentials
    */
   public static RedisClients connect(String url, Credentials sentinels) {
+    return connect(url, sentinels, new SystemTiming());
+  }
+
+  /** Connects with the given timing, which {@link #close} closes. */
+  static RedisClients connect(String url, Credentials sentinels, RedisTiming timing) {
     RedisURI uri = RedisURI.create(url);
-    uri.setTimeout(COMMAND_TIMEOUT);
+    uri.setTimeout(timing.commandTimeout());
     for (RedisURI sentinel : uri.getSentinels()) {
-      sentinel.setTimeout(COMMAND_TIMEOUT);
+      sentinel.setTimeout(timing.commandTimeout());
       if (!sentinels.password().isEmpty()) {
         sentinel.setAuthentication(sentinels.user(), sentinels.password().toCharArray());
       }
     }
-    Sockets sockets = new Sockets(!uri.getSentinels().isEmpty());
+    Sockets sockets = new Sockets(!uri.getSentinels().isEmpty(), timing.nanoTime());
     ClientResources resources =
         ClientResources.builder()
             .nettyCustomizer(sockets)
@@ -149,16 +152,35 @@ public final class RedisClients implements AutoCloseable {
             .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
             .requestQueueSize(MAX_QUEUED_COMMANDS)
             .replayFilter(command -> true)
-            .timeoutOptions(TimeoutOptions.enabled(COMMAND_TIMEOUT))
-            .socketOptions(socketOptions())
+            .timeoutOptions(timeoutOptions(timing))
+            .socketOptions(socketOptions(timing.commandTimeout()))
             .build());
     try {
-      return new RedisClients(resources, client, sockets);
+      return new RedisClients(resources, client, sockets, timing);
     } catch (RuntimeException e) {
+      timing.close();
       client.shutdown();
       resources.shutdown();
       throw e;
     }
+  }
+
+  private static TimeoutOptions timeoutOptions(RedisTiming timing) {
+    return TimeoutOptions.builder()
+        .timeoutCommands()
+        .timeoutSource(
+            new TimeoutOptions.TimeoutSource() {
+              @Override
+              public long getTimeout(RedisCommand<?, ?, ?> command) {
+                return timing.commandTimeout().toMillis();
+              }
+
+              @Override
+              public TimeUnit getTimeUnit() {
+                return TimeUnit.MILLISECONDS;
+              }
+            })
+        .build();
   }
 
   /**
@@ -166,10 +188,10 @@ public final class RedisClients implements AutoCloseable {
    * on a connection that is silent, and gives up one on which nothing is acknowledged. A Redis that
    * stands still is not affected, as its kernel answers.
    */
-  private static SocketOptions socketOptions() {
+  private static SocketOptions socketOptions(Duration connectTimeout) {
     SocketOptions.Builder options =
         SocketOptions.builder()
-            .connectTimeout(COMMAND_TIMEOUT)
+            .connectTimeout(connectTimeout)
             .keepAlive(
                 KeepAliveOptions.builder()
                     .enable()
@@ -255,15 +277,24 @@ public final class RedisClients implements AutoCloseable {
    * @return cancel it to stop
    */
   public Future<?> every(Duration period, Runnable task) {
-    long millis = period.toMillis();
-    return timer.scheduleAtFixedRate(timerJob.guard(task), millis, millis, TimeUnit.MILLISECONDS);
+    return timing.every(period, timerJob.guard(task));
+  }
+
+  /** Returns the monotonic time on the clock that drives {@link #every}. */
+  public long nanoTime() {
+    return timing.nanoTime();
+  }
+
+  /** Returns the command timeout, which is {@link #COMMAND_TIMEOUT} except in tests. */
+  public Duration commandTimeout() {
+    return timing.commandTimeout();
   }
 
   /** Whether Redis answered within the last seconds. */
   public boolean isReady() {
     return !closed
         && connection.isOpen()
-        && System.nanoTime() - lastPulseNanos < 3 * PULSE_MILLIS * 1_000_000;
+        && timing.nanoTime() - lastPulseNanos < 3 * PULSE_MILLIS * 1_000_000;
   }
 
   /** Closes every connection; adapters are closed before. Idempotent. */
@@ -273,7 +304,7 @@ public final class RedisClients implements AutoCloseable {
       return;
     }
     closed = true;
-    timer.shutdownNow();
+    timing.close();
     client.shutdown(Duration.ZERO, COMMAND_TIMEOUT);
     resources
         .shutdown(0, COMMAND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
@@ -286,9 +317,9 @@ public final class RedisClients implements AutoCloseable {
   }
 
   private void pulse() {
-    send(RedisAsyncCommands::ping).thenAccept(pong -> lastPulseNanos = System.nanoTime());
-    if (System.nanoTime() - lastPulseNanos > SILENCE.toNanos()) {
-      sockets.leave();
+    send(RedisAsyncCommands::ping).thenAccept(pong -> lastPulseNanos = timing.nanoTime());
+    if (timing.nanoTime() - lastPulseNanos > SILENCE.toNanos()) {
+      sockets.leave(timing.nanoTime());
     }
   }
 
@@ -296,10 +327,11 @@ public final class RedisClients implements AutoCloseable {
   private static final class Sockets implements NettyCustomizer {
     private final boolean replaceable;
     private final ChannelGroup open = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE);
-    private long leftNanos = System.nanoTime();
+    private long leftNanos;
 
-    Sockets(boolean replaceable) {
+    Sockets(boolean replaceable, long nowNanos) {
       this.replaceable = replaceable;
+      this.leftNanos = nowNanos;
     }
 
     @Override
@@ -313,9 +345,9 @@ public final class RedisClients implements AutoCloseable {
      * Has every connection made anew, to whichever Redis is in use now; not again while that may
      * still go on. On the timer thread.
      */
-    void leave() {
-      if (!open.isEmpty() && System.nanoTime() - leftNanos > SILENCE.toNanos()) {
-        leftNanos = System.nanoTime();
+    void leave(long nowNanos) {
+      if (!open.isEmpty() && nowNanos - leftNanos > SILENCE.toNanos()) {
+        leftNanos = nowNanos;
         LOG.atWarn().log("Redis is silent: asking the Sentinels which one to use");
         open.close();
       }

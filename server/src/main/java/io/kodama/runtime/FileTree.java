@@ -3,8 +3,10 @@ package io.kodama.runtime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,6 +27,21 @@ public final class FileTree {
     }
     for (Path path : contents) {
       Files.delete(path);
+    }
+  }
+
+  /** Copies a folder to a new one, with file modes and symbolic links. */
+  public static void copy(Path source, Path target) throws IOException {
+    List<Path> contents;
+    try (Stream<Path> walk = Files.walk(source)) {
+      contents = walk.toList();
+    }
+    for (Path path : contents) {
+      Files.copy(
+          path,
+          target.resolve(source.relativize(path)),
+          LinkOption.NOFOLLOW_LINKS,
+          StandardCopyOption.COPY_ATTRIBUTES);
     }
   }
 

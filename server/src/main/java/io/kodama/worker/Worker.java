@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,6 +50,8 @@ public final class Worker implements AutoCloseable {
   private final IngestSource source;
   private final WorkerRoster roster;
   private final WorkerConfig config;
+  private final LongSupplier nanoTime;
+  private final Sleeper sleeper;
   private final List<BatchWriter> writers;
   private final Map<Integer, PartitionLoop> loops = new ConcurrentHashMap<>();
 
@@ -59,6 +62,11 @@ public final class Worker implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("balancer").daemon().factory());
 
+  /** Blocks the calling thread, like {@link Thread#sleep(Duration)}. */
+  interface Sleeper {
+    void sleep(Duration time) throws InterruptedException;
+  }
+
   public Worker(
       IngestSource source,
       MessageStore store,
@@ -66,6 +74,21 @@ public final class Worker implements AutoCloseable {
       WorkerRoster roster,
       WorkerConfig config,
       Metrics metrics) {
+    this(source, store, delivery, roster, config, metrics, System::nanoTime, Thread::sleep);
+  }
+
+  /** Creates a worker that times partition handovers with the given clock and sleeper. */
+  Worker(
+      IngestSource source,
+      MessageStore store,
+      Delivery delivery,
+      WorkerRoster roster,
+      WorkerConfig config,
+      Metrics metrics,
+      LongSupplier nanoTime,
+      Sleeper sleeper) {
+    this.nanoTime = nanoTime;
+    this.sleeper = sleeper;
     this.source = source;
     this.roster = roster;
     this.config = config;
@@ -110,7 +133,7 @@ public final class Worker implements AutoCloseable {
    */
   private void awaitOthers() {
     try {
-      Thread.sleep(handOver());
+      sleeper.sleep(handOver());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -162,7 +185,7 @@ public final class Worker implements AutoCloseable {
    * time to stand by for: one that has just started would otherwise keep them waiting.
    */
   private Set<Integer> handedOver(Set<Integer> share) {
-    long now = System.nanoTime();
+    long now = nanoTime.getAsLong();
     leaving.keySet().removeAll(share);
     loops.keySet().stream()
         .filter(partition -> !share.contains(partition))

@@ -3,7 +3,6 @@ package io.kodama.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
-import static org.awaitility.Awaitility.await;
 
 import io.kodama.admission.RateLimiter.Decision;
 import io.kodama.config.Rate;
@@ -20,10 +19,20 @@ public abstract class RateLimiterContractTest {
   /** So slow that nothing is refilled within a test. */
   protected static final Rate SLOW = Rate.perDay(5, 5);
 
-  private static final Rate QUICK = new Rate(1, Duration.ofMillis(400), 2);
+  private static final Duration HOUR = Duration.ofHours(1);
+  private static final Rate HOURLY = new Rate(1, HOUR, 2);
+
+  /** Allows for real time that passes during a test. */
+  protected static final Duration TOLERANCE = Duration.ofMinutes(2);
+
+  /** Waits are computed in floating point and rounded up. */
+  private static final Duration ROUNDING = Duration.ofMillis(1);
 
   /** The same at each call within one test. */
   protected abstract RateLimiter limiter();
+
+  /** Simulates elapsed time for the bucket of this key. */
+  protected abstract void elapse(String key, Duration time);
 
   @Test
   void shouldAllowABurstAndNoMore() {
@@ -59,46 +68,34 @@ public abstract class RateLimiterContractTest {
             wait ->
                 assertThat(wait)
                     .isBetween(
-                        Duration.ofDays(2).dividedBy(5).minusSeconds(5),
-                        Duration.ofDays(2).dividedBy(5)));
+                        Duration.ofDays(2).dividedBy(5).minus(TOLERANCE),
+                        Duration.ofDays(2).dividedBy(5).plus(ROUNDING)));
   }
 
   @Test
   void shouldRefillInTimeAndNotBefore() {
-    long emptied = System.nanoTime();
-    assertThat(take("a", QUICK, 2)).isEqualTo(allowed());
-    Decision refused = take("a", QUICK, 1);
+    assertThat(take("a", HOURLY, 2)).isEqualTo(allowed());
+    Decision refused = take("a", HOURLY, 1);
     assertThat(refused).isInstanceOf(Decision.Limited.class);
     Duration promised = ((Decision.Limited) refused).retryAfter();
-    assertThat(promised).isBetween(Duration.ofMillis(1), Duration.ofMillis(400));
+    assertThat(promised).isBetween(HOUR.minus(TOLERANCE), HOUR.plus(ROUNDING));
 
-    await()
-        .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(10))
-        .atMost(Duration.ofSeconds(5))
-        .until(() -> take("a", QUICK, 1), allowed()::equals);
+    elapse("a", promised.minus(TOLERANCE));
+    assertThat(take("a", HOURLY, 1)).isInstanceOf(Decision.Limited.class);
+    elapse("a", TOLERANCE);
 
-    assertThat(Duration.ofNanos(System.nanoTime() - emptied)).isGreaterThan(promised);
-    assertThat(take("a", QUICK, 1)).isInstanceOf(Decision.Limited.class);
+    assertThat(take("a", HOURLY, 1)).isEqualTo(allowed());
+    assertThat(take("a", HOURLY, 1)).isInstanceOf(Decision.Limited.class);
   }
 
   @Test
   void shouldNotSaveUpMoreThanTheBurst() {
-    Rate rate = new Rate(1, Duration.ofMillis(10), 2);
-    take("a", rate, 2);
-    await()
-        .pollDelay(Duration.ofMillis(300))
-        .atMost(Duration.ofSeconds(5))
-        .until(() -> take("a", rate, 2), allowed()::equals);
+    take("a", HOURLY, 2);
 
-    List<Decision> more = new ArrayList<>();
-    long start = System.nanoTime();
-    for (int i = 0; i < 20; i++) {
-      more.add(take("a", rate, 1));
-    }
-    long refilled = (System.nanoTime() - start) / 10_000_000 + 1;
+    elapse("a", HOUR.multipliedBy(30));
 
-    assertThat(more.stream().filter(allowed()::equals).count()).isLessThanOrEqualTo(refilled);
+    assertThat(take("a", HOURLY, 2)).isEqualTo(allowed());
+    assertThat(take("a", HOURLY, 1)).isInstanceOf(Decision.Limited.class);
   }
 
   @Test
@@ -130,6 +127,6 @@ public abstract class RateLimiterContractTest {
   }
 
   protected static <T> T get(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().orTimeout(10, TimeUnit.SECONDS).join();
+    return stage.toCompletableFuture().orTimeout(60, TimeUnit.SECONDS).join();
   }
 }

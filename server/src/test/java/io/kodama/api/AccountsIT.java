@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.LogLines;
-import io.kodama.auth.PasswordHasher;
+import io.kodama.auth.TestPasswords;
 import io.kodama.message.UserId;
 import io.kodama.store.Credential;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
@@ -122,7 +121,7 @@ class AccountsIT {
     Reply user = register(name);
     UserId id = UserId.parse(user.json().at("/user/user_id").textValue()).orElseThrow();
     String apart = "Zu\u0308rich is far";
-    String stored = new PasswordHasher(1, Duration.ofSeconds(10)).hash(apart).orElseThrow();
+    String stored = TestPasswords.fastHasher().hash(apart).orElseThrow();
     api.users.changePassword(id, stored, Credential.NONE, Instant.now());
 
     assertThat(login(name, "Zurich is far").status()).isEqualTo(401);

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an application's own backend does, and the server in numbers. */
@@ -83,21 +84,32 @@ class AdministrationIT {
         .doesNotContain(good);
   }
 
-  /** Measured through the client, which does not hold each answer to its description. */
   @Test
   void shouldMakeTenThousandUsersAndTheirTokensQuickly() {
+    createTenThousandUsersAndTokens();
+  }
+
+  @Test
+  @Tag("long")
+  void shouldCreateTenThousandUsersAndTokensWithinTheCpuBudget() {
+    Duration before = cpuTime();
+
+    createTenThousandUsersAndTokens();
+
+    // The budget is 100,000 users per minute on two cores; this is a tenth of it.
+    assertThat(cpuTime().minus(before)).isLessThan(Duration.ofSeconds(12));
+  }
+
+  /** Uses the Java client, which does not validate responses against the OpenAPI description. */
+  private void createTenThousandUsersAndTokens() {
     AdminApi admin = KodamaApi.at(api.client.base()).as(ApiFixture.CONFIGURED_KEY).admin();
     String mark = api.newName() + "-";
     List<NewUser> wanted =
         IntStream.range(0, 10_000).mapToObj(i -> new NewUser(mark + i, null)).toList();
-    Duration before = cpuTime();
 
     List<String> ids = admin.createUsers(wanted).stream().map(User::userId).toList();
     List<UserToken> tokens = admin.createTokens(ids, null);
 
-    // 100,000 are to be made within a minute on two cores, of which this has a tenth. The time that
-    // it works, not the time that it takes, is the same on a busy machine.
-    assertThat(cpuTime().minus(before)).isLessThan(Duration.ofSeconds(12));
     assertThat(tokens.stream().map(UserToken::userId)).isEqualTo(ids);
     Reply last = api.client.call(tokens.getLast().accessToken(), "GET", "/users/me");
     assertThat(last.text("username")).isEqualTo(wanted.getLast().username());
@@ -246,7 +258,7 @@ class AdministrationIT {
 
     assertThat(named.json().get("unknown").get(0).textValue()).isEqualTo("nobody-yet");
     assertThat(named.json().get("unknown").size()).isEqualTo(1);
-    await().atMost(Duration.ofSeconds(5)).until(() -> ann.get("/stats").status() == 200);
+    await().until(() -> ann.get("/stats").status() == 200);
   }
 
   @Test
@@ -278,7 +290,6 @@ class AdministrationIT {
 
     JsonNode operations =
         await()
-            .atMost(Duration.ofSeconds(15))
             .until(
                 () -> api.admin().get("/admin/metrics").json(),
                 answer -> sum(answer, "stored") >= 3);

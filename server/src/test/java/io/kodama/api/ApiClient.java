@@ -52,7 +52,7 @@ final class ApiClient {
     byte[] sent = bytes(body);
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(base + target))
-            .timeout(Duration.ofSeconds(30))
+            .timeout(Duration.ofSeconds(60))
             .method(
                 method, sent == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(sent));
     headers.forEach(request::header);

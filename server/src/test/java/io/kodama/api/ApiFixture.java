@@ -1,7 +1,6 @@
 package io.kodama.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.kodama.admission.memory.MemoryRateLimiter;
 import io.kodama.attachments.FileLinks;
@@ -22,13 +21,13 @@ import io.kodama.auth.Grant;
 import io.kodama.auth.Identities;
 import io.kodama.auth.Invitations;
 import io.kodama.auth.Origin;
-import io.kodama.auth.PasswordHasher;
 import io.kodama.auth.People;
 import io.kodama.auth.ResetCodes;
 import io.kodama.auth.Revocations;
 import io.kodama.auth.SecondSteps;
 import io.kodama.auth.SigningKeys;
 import io.kodama.auth.TeamRules;
+import io.kodama.auth.TestPasswords;
 import io.kodama.auth.Webhooks;
 import io.kodama.auth.openid.OpenIdProviders;
 import io.kodama.auth.passkey.Passkeys;
@@ -68,6 +67,7 @@ import io.kodama.operations.memory.MemorySampleBoard;
 import io.kodama.pictures.Previews;
 import io.kodama.presence.memory.MemoryPresence;
 import io.kodama.programs.Programs;
+import io.kodama.programs.TestPrograms;
 import io.kodama.push.http.Reach;
 import io.kodama.search.lucene.LuceneShelf;
 import io.kodama.store.Actor;
@@ -97,6 +97,7 @@ import io.kodama.store.postgres.PostgresIdentityStore;
 import io.kodama.store.postgres.PostgresInviteStore;
 import io.kodama.store.postgres.PostgresLetterStore;
 import io.kodama.store.postgres.PostgresListenerStore;
+import io.kodama.store.postgres.PostgresMemberStateStore;
 import io.kodama.store.postgres.PostgresMentionStore;
 import io.kodama.store.postgres.PostgresMessageStore;
 import io.kodama.store.postgres.PostgresPasskeyStore;
@@ -134,16 +135,22 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The API with all that is behind it: a real PostgreSQL, the worker, and the adapters of a single
@@ -158,6 +165,12 @@ final class ApiFixture {
   /** Of everybody who has one; the one in the description's examples. */
   static final String PASSWORD = "correct horse battery";
 
+  /** A timeout that only a hanging test reaches. */
+  static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  /** The addresses that bots may have. */
+  static final Reach LOOPBACK = new Reach(List.of(Network.parse("127.0.0.1")));
+
   private static final InstantSource CLOCK = InstantSource.system();
   private static final Rate HARDLY_LIMITED = Rate.perSecond(1_000_000, 1_000_000);
 
@@ -171,13 +184,14 @@ final class ApiFixture {
   private final PostgresTokenStore tokenStore = new PostgresTokenStore(database);
   private final MemoryDelivery delivery = new MemoryDelivery("test");
   private final MemoryIngestLog ingest =
-      new MemoryIngestLog(
-          new IngestConfig(4, 20_000, 1 << 24, 500, 1 << 18, Duration.ofSeconds(10)), metrics);
+      new MemoryIngestLog(new IngestConfig(4, 20_000, 1 << 24, 500, 1 << 18, TIMEOUT), metrics);
   private final Accounts accounts;
   private final CredentialRegistry credentials;
   private final SecondSteps secondSteps;
   private final Identities identities;
   private final Person admin;
+  private final Programs programs = TestPrograms.withTimeout(TIMEOUT, LOOPBACK);
+  private volatile @Nullable Instant twoFactorTime;
 
   final PostgresUserStore users = new PostgresUserStore(database);
   final PostgresRoomStore rooms = new PostgresRoomStore(database);
@@ -190,7 +204,7 @@ final class ApiFixture {
   final ApiKeyWatch apiKeyWatch = new ApiKeyWatch(tokenStore);
   final MemoryLiveBus live = new MemoryLiveBus(1_000, 256 * 1024, System::nanoTime);
   final MemoryPresence presence =
-      new MemoryPresence(new PresenceConfig(Duration.ofSeconds(45), Duration.ZERO), 20, CLOCK);
+      new MemoryPresence(new PresenceConfig(Duration.ofHours(1), Duration.ZERO), 20, CLOCK);
   final Heard heard = new Heard();
   private final Path fileFolder = fileFolder();
   final FolderVault vault = vault(fileFolder);
@@ -210,8 +224,12 @@ final class ApiFixture {
     static final ApiFixture FIXTURE = new ApiFixture();
   }
 
-  /** The one of this JVM; its processes end with it. */
+  /**
+   * Returns the fixture of this JVM, with the default server settings. Call it from a field
+   * initializer, so that no test sees the settings of an earlier one.
+   */
   static ApiFixture shared() {
+    TestPostgres.resetSettings(Shared.FIXTURE.database);
     return Shared.FIXTURE;
   }
 
@@ -235,12 +253,16 @@ final class ApiFixture {
             new PostgresSecondStepStore(database),
             new PostgresCredentialStore(database));
     credentials = new CredentialRegistry(stores, tokens, config.accessTtl(), ids, CLOCK);
-    secondSteps = new SecondSteps(stores, tokens, config, ids, CLOCK);
+    secondSteps =
+        new SecondSteps(
+            stores,
+            tokens,
+            config,
+            ids,
+            () -> Objects.requireNonNullElseGet(twoFactorTime, CLOCK::instant));
     identities =
         new Identities(new PostgresIdentityStore(database), stores, tokens, config, ids, CLOCK);
-    accounts =
-        new Accounts(
-            stores, tokens, new PasswordHasher(2, Duration.ofSeconds(10)), config, ids, CLOCK);
+    accounts = new Accounts(stores, tokens, TestPasswords.fastHasher(), config, ids, CLOCK);
     delivery.open(heard);
     Worker worker =
         new Worker(
@@ -255,7 +277,7 @@ final class ApiFixture {
     revocations.start(tokenStore, users);
     Runtime.getRuntime().addShutdownHook(new Thread(worker::close));
     Runtime.getRuntime().addShutdownHook(new Thread(previews::close));
-    client = serve(settings(HARDLY_LIMITED, HARDLY_LIMITED, HARDLY_LIMITED, 256));
+    client = serveWith(_ -> {});
     admin = firstUser();
   }
 
@@ -274,13 +296,34 @@ final class ApiFixture {
         new Origins(List.of("https://shop.example")),
         Optional.empty(),
         "",
-        Duration.ofSeconds(10),
+        TIMEOUT,
         Duration.ofHours(1),
         login,
         rooms,
         messages,
         4 * 1024,
         new PushOffer(EnumSet.of(PushKind.WEBPUSH, PushKind.FCM, PushKind.LOG), "BKey"));
+  }
+
+  /** The parts in which servers differ. Each field starts with the value of the shared server. */
+  final class Options {
+    ApiSettings settings = settings(HARDLY_LIMITED, HARDLY_LIMITED, HARDLY_LIMITED, 256);
+    IngestLog log = ingest;
+    Duration maxQueueDelay = TIMEOUT;
+    TeamChoices fixed = TeamChoices.NONE;
+    List<ProviderConfig> providers = List.of();
+    FileVault vault = ApiFixture.this.vault;
+    Programs programs = ApiFixture.this.programs;
+    Executor handlerThreads = virtualThreads;
+    LongSupplier rateLimitNanos = System::nanoTime;
+    Duration linger = TIMEOUT;
+  }
+
+  /** Serves the same system with changed options, on a port of its own. */
+  ApiClient serveWith(Consumer<Options> change) {
+    Options options = new Options();
+    change.accept(options);
+    return serve(api(options));
   }
 
   /** The same system with other settings, on a port of its own. */
@@ -290,40 +333,43 @@ final class ApiFixture {
 
   /** The same with another ingest log. */
   ApiClient serve(ApiSettings settings, IngestLog log) {
-    return serve(settings, log, Duration.ofSeconds(10));
+    return serve(settings, _ -> log, TIMEOUT);
   }
 
   /** The same with something in place of the ingest log, and less patience with the store. */
   ApiClient serve(ApiSettings settings, UnaryOperator<IngestLog> front, Duration maxQueueDelay) {
-    return serve(settings, front.apply(ingest), maxQueueDelay);
+    // Rate limits do not refill while a test runs: their clock advances a microsecond per reading.
+    AtomicLong nanos = new AtomicLong();
+    return serveWith(
+        options -> {
+          options.settings = settings;
+          options.log = front.apply(ingest);
+          options.maxQueueDelay = maxQueueDelay;
+          options.rateLimitNanos = () -> nanos.addAndGet(1_000);
+        });
   }
 
   /** The same where files say what holds for everybody, and where people can sign in besides. */
   ApiClient serve(TeamChoices fixed, ProviderConfig... providers) {
-    ApiSettings settings = settings(HARDLY_LIMITED, HARDLY_LIMITED, HARDLY_LIMITED, 256);
-    return serve(
-        api(settings, ingest, Duration.ofSeconds(10), rules(fixed), List.of(providers), vault));
+    return serveWith(
+        options -> {
+          options.fixed = fixed;
+          options.providers = List.of(providers);
+        });
   }
 
   /** The same with files elsewhere. */
   ApiClient serve(FileVault elsewhere) {
-    ApiSettings settings = settings(HARDLY_LIMITED, HARDLY_LIMITED, HARDLY_LIMITED, 256);
-    return serve(
-        api(
-            settings,
-            ingest,
-            Duration.ofSeconds(10),
-            rules(TeamChoices.NONE),
-            List.of(),
-            elsewhere));
+    return serveWith(options -> options.vault = elsewhere);
+  }
+
+  /** Stops the clock of two-factor authentication at the given time; null lets it run again. */
+  void setTwoFactorTime(@Nullable Instant time) {
+    twoFactorTime = time;
   }
 
   private TeamRules rules(TeamChoices fixed) {
     return new TeamRules(new PostgresSettingsStore(database), fixed, CLOCK);
-  }
-
-  private ApiClient serve(ApiSettings settings, IngestLog log, Duration maxQueueDelay) {
-    return serve(api(settings, log, maxQueueDelay, rules(TeamChoices.NONE)));
   }
 
   private ApiClient serve(Api api) {
@@ -340,7 +386,7 @@ final class ApiFixture {
               .listen()
               .toCompletionStage()
               .toCompletableFuture()
-              .get(30, TimeUnit.SECONDS)
+              .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
               .actualPort();
       return new ApiClient(URI.create("http://127.0.0.1:" + port), description);
     } catch (Exception e) {
@@ -348,17 +394,8 @@ final class ApiFixture {
     }
   }
 
-  private Api api(ApiSettings settings, IngestLog log, Duration maxQueueDelay, TeamRules rules) {
-    return api(settings, log, maxQueueDelay, rules, List.of(), vault);
-  }
-
-  private Api api(
-      ApiSettings settings,
-      IngestLog log,
-      Duration maxQueueDelay,
-      TeamRules rules,
-      List<ProviderConfig> providers,
-      FileVault place) {
+  private Api api(Options options) {
+    TeamRules rules = rules(options.fixed);
     return new Api(
         new ApiPorts(
             users,
@@ -370,6 +407,7 @@ final class ApiFixture {
             new PostgresCursorStore(database),
             new PostgresSavedStore(database),
             new PostgresMentionStore(database),
+            new PostgresMemberStateStore(database),
             new PostgresThreadStore(database),
             new PostgresDeviceStore(database),
             new PostgresRetentionStore(database),
@@ -378,17 +416,18 @@ final class ApiFixture {
             new PostgresEmojiStore(database),
             new PostgresExternalIdStore(database),
             new Intake(
-                log,
-                new StoredDelay(log.partitions(), maxQueueDelay, messages, System::nanoTime),
+                options.log,
+                new StoredDelay(
+                    options.log.partitions(), options.maxQueueDelay, messages, System::nanoTime),
                 messages,
                 CLOCK,
                 metrics.traces()),
             delivery,
             presence,
             live,
-            new MemoryRateLimiter(System::nanoTime),
+            new MemoryRateLimiter(options.rateLimitNanos),
             Optional.of(finder),
-            files(rules, place),
+            files(rules, options.vault),
             new NoMoves(),
             new PeoplePorts(
                 rules,
@@ -397,7 +436,7 @@ final class ApiFixture {
                 new ResetCodes(new PostgresResetStore(database), CLOCK),
                 new Webhooks(new PostgresWebhookStore(database), ids, CLOCK),
                 bots,
-                new Programs(new Reach(List.of(Network.parse("127.0.0.1"))), CLOCK),
+                options.programs,
                 new Assistants(new PostgresAssistantStore(database), revocations, ids, CLOCK),
                 new PostgresListenerStore(database),
                 new PostgresAuditStore(database),
@@ -409,14 +448,15 @@ final class ApiFixture {
             apiKeys,
             secondSteps,
             identities,
-            new OpenIdProviders(providers, tokens.tickets(tokenStore), CLOCK),
+            new OpenIdProviders(options.providers, tokens.tickets(tokenStore), CLOCK),
             new Passkeys(
                 new PostgresPasskeyStore(database), tokens.tickets(tokenStore), ids, CLOCK)),
-        settings,
+        options.settings,
         new Facts(samples),
-        virtualThreads,
+        options.handlerThreads,
         ids,
-        CLOCK);
+        CLOCK,
+        options.linger);
   }
 
   private Finder finder() {
@@ -486,12 +526,7 @@ final class ApiFixture {
 
   /** Every call that the API has. */
   List<Endpoint> endpoints() {
-    return api(
-            settings(HARDLY_LIMITED, HARDLY_LIMITED, HARDLY_LIMITED, 1),
-            ingest,
-            Duration.ofSeconds(10),
-            rules(TeamChoices.NONE))
-        .endpoints();
+    return api(new Options()).endpoints();
   }
 
   /** Sends the letters that wait; the caller closes it. */
@@ -590,7 +625,8 @@ final class ApiFixture {
     assertThat(person.delete("/auth/sign-ins").status()).isEqualTo(204);
     assertThat(person.get("/users/me").status()).isEqualTo(200);
     credentials.revokeAll(person.userId(), Credential.NONE, Actor.OPERATOR);
-    await().until(() -> person.get("/users/me").status() == 401);
+    revocations.refresh();
+    assertThat(person.get("/users/me").status()).isEqualTo(401);
     return person.token();
   }
 

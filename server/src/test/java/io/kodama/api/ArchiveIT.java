@@ -146,6 +146,13 @@ class ArchiveIT {
   }
 
   @Test
+  void shouldGiveFilesPortableNames() {
+    String id = file(ann, "a:b.");
+
+    assertThat(Archive.of(ann, "/users/me/archive").files()).containsKey("files/" + id + " a_b_");
+  }
+
+  @Test
   void shouldHaveFilesTooAndKeepThemWhileTheyAreHeld() {
     String id = file(ann, "kept.txt");
     Archive own = Archive.of(ann, "/users/me/archive");

@@ -473,6 +473,7 @@ class AuthorisationIT {
       case "PATCH/messages/{seq}" -> Map.of("content", "hello again");
       case "POST/messages" -> ApiFixture.message("hello");
       case "POST/read", "POST/unread", "POST/messages/{seq}/thread/read" -> Map.of("seq", 0);
+      case "POST/mentions/read" -> Map.of("all", true);
       case "POST/webhooks" -> Map.of("name", "Builds");
       case "POST/commands" -> Map.of("name", "deploy", "text", "staging");
       case "POST/listeners" -> Map.of("url", "https://archive.example/chat");

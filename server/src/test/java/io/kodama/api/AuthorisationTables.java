@@ -159,6 +159,7 @@ final class AuthorisationTables {
       DELETE  /uploads/{upload_id}       | 412 412 412 404 404 404
       POST    /read                      | 204 204 204 404 404 404
       POST    /unread                    | 204 204 204 404 404 404
+      POST    /mentions/read             | 204 204 204 404 404 404
       GET     /export                    | 200 200 200 404 404 404
       GET     /commands                  | 200 200 200 404 404 404
       POST    /commands                  | 404 404 404 404 404 404
@@ -231,6 +232,7 @@ final class AuthorisationTables {
       DELETE  /uploads/{upload_id}       | 404 404 412 404 404 404
       POST    /read                      | 404 404 204 404 404 404
       POST    /unread                    | 404 404 204 404 404 404
+      POST    /mentions/read             | 404 404 204 404 404 404
       GET     /export                    | 404 404 200 404 404 404
       GET     /commands                  | 404 404 200 404 404 404
       POST    /commands                  | 404 404 404 404 404 404

@@ -1,14 +1,16 @@
 package io.kodama.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -18,8 +20,11 @@ class BodiesIT {
   private final ApiFixture api = ApiFixture.shared();
 
   private RawRequest request(String call, String headers) {
-    return RawRequest.to(
-        api.client.base(), call + " HTTP/1.1\r\nHost: kodama\r\n" + headers + "\r\n");
+    return request(api.client, call, headers);
+  }
+
+  private static RawRequest request(ApiClient server, String call, String headers) {
+    return RawRequest.to(server.base(), call + " HTTP/1.1\r\nHost: kodama\r\n" + headers + "\r\n");
   }
 
   @Test
@@ -93,16 +98,16 @@ class BodiesIT {
 
   @Test
   void shouldCutOffWhoGoesOnSendingAfterTheAnswer() {
+    ApiClient server = api.serveWith(options -> options.linger = Duration.ofMillis(10));
     try (RawRequest endless =
-            request("POST /api/v1/admin/users", "Transfer-Encoding: chunked\r\n");
-        RawRequest large = request("PATCH /api/v1/users/me", "Content-Length: 10000000\r\n")) {
-      long began = System.nanoTime();
-
+            request(server, "POST /api/v1/admin/users", "Transfer-Encoding: chunked\r\n");
+        RawRequest large =
+            request(server, "PATCH /api/v1/users/me", "Content-Length: 10000000\r\n")) {
+      // Each call returns only when the server has closed the connection.
       assertThat(endless.text()).startsWith("HTTP/1.1 401");
       assertThat(large.text()).startsWith("HTTP/1.1 413");
-
-      assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(15));
     }
+    assertThat(EncodedAnswer.LINGER).isLessThan(Duration.ofSeconds(15));
   }
 
   @Test
@@ -117,30 +122,34 @@ class BodiesIT {
   }
 
   @Test
-  void shouldNotTakeAClientThatLeavesForAFaultOfItsOwn() {
+  void shouldNotTakeAClientThatLeavesForAFaultOfItsOwn() throws IOException {
     Logger logger = (Logger) LoggerFactory.getLogger(Front.class);
     ListAppender<ILoggingEvent> logged = new ListAppender<>();
     logged.start();
     logger.addAppender(logged);
     try {
-      RawRequest leaving = request("POST /api/v1/auth/login", "Content-Length: 1000\r\n");
-      leaving.send("{\"username\":");
-      leaving.close();
-      RawRequest administrator =
-          request(
-              "POST /api/v1/admin/users",
-              "Content-Length: 1000\r\nAuthorization: Bearer " + api.admin().token() + "\r\n");
-      administrator.send("{\"users\":");
-      administrator.close();
+      // Closing the executor waits for the request handlers.
+      try (ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor()) {
+        ApiClient server = api.serveWith(options -> options.handlerThreads = handlers);
+        String headers = "Expect: 100-continue\r\nContent-Length: 1000\r\n";
+        String admin = "Authorization: Bearer " + api.admin().token() + "\r\n";
+        abortBody(request(server, "POST /api/v1/auth/login", headers));
+        abortBody(request(server, "POST /api/v1/admin/users", headers + admin));
 
-      await()
-          .during(Duration.ofMillis(300))
-          .until(
-              () ->
-                  logged.list.stream().noneMatch(e -> e.getLevel().isGreaterOrEqual(Level.ERROR)));
-      assertThat(api.person().get("/users/me").status()).isEqualTo(200);
+        // The server's one event loop handles this request after the two closed connections.
+        assertThat(api.person().at(server).get("/users/me").status()).isEqualTo(200);
+      }
+      assertThat(logged.list).noneMatch(event -> event.getLevel().isGreaterOrEqual(Level.ERROR));
     } finally {
       logger.detachAppender(logged);
+    }
+  }
+
+  private static void abortBody(RawRequest request) throws IOException {
+    try (request) {
+      assertThat(request.head()).startsWith("HTTP/1.1 100");
+      request.send("{\"username\":");
+      request.abort();
     }
   }
 }

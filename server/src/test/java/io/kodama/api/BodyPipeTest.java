@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class BodyPipeTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final BodyPipe pipe = new BodyPipe();
 

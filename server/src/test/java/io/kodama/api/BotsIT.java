@@ -9,6 +9,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
+import io.kodama.programs.Programs;
+import io.kodama.programs.TestPrograms;
 import io.kodama.push.http.StandardWebhook;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,6 +21,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -28,6 +32,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Programs with accounts, which a real server over HTTP plays here. */
@@ -237,7 +242,20 @@ class BotsIT {
   void shouldNotWaitForAProgramThatIsLate() {
     bot("/late");
 
-    assertFailed(run(ann), "5000 ms");
+    try (Programs programs =
+        TestPrograms.withTimeout(Duration.ofMillis(100), ApiFixture.LOOPBACK)) {
+      assertFailed(run(ann.at(api.serveWith(options -> options.programs = programs))), "100 ms");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void shouldTimeOutABotAfterFiveSecondsByDefault() {
+    bot("/late");
+
+    try (Programs programs = new Programs(ApiFixture.LOOPBACK, InstantSource.system())) {
+      assertFailed(run(ann.at(api.serveWith(options -> options.programs = programs))), "5000 ms");
+    }
   }
 
   @Test

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import javax.imageio.ImageIO;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The server's own emoji. */
@@ -27,11 +26,6 @@ class EmojiIT {
   private final ApiFixture api = ApiFixture.shared();
   private final Person ann = api.person();
   private final Person bob = api.person();
-
-  @AfterEach
-  void letMembersChoose() {
-    api.admin().patch("/admin/settings", Map.of("emoji", "members"));
-  }
 
   private static byte[] picture(int side) {
     ByteArrayOutputStream png = new ByteArrayOutputStream();

@@ -55,7 +55,8 @@ class FrontIT {
             new Authentication(api.tokens, api.apiKeys, api.users),
             new ClientAddress(_ -> false),
             Thread::startVirtualThread,
-            MAX_REQUESTS);
+            MAX_REQUESTS,
+            ApiFixture.TIMEOUT);
     Router router = Router.router(vertx);
     for (Endpoint endpoint : endpoints) {
       router.get(endpoint.path()).handler(routing -> front.serve(routing, endpoint));

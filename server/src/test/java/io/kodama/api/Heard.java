@@ -4,8 +4,10 @@ import io.kodama.delivery.DeliveryInbox;
 import io.kodama.delivery.Directive;
 import io.kodama.delivery.RoomChange;
 import io.kodama.delivery.RoomSignal;
+import io.kodama.delivery.StateChange;
 import io.kodama.message.Message;
 import io.kodama.message.RoomId;
+import io.kodama.message.UserId;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +19,11 @@ final class Heard implements DeliveryInbox.Receiver {
 
   private final List<RoomChange> changes = new CopyOnWriteArrayList<>();
   private final List<RoomSignal> signals = new CopyOnWriteArrayList<>();
+  private final List<StateChange> states = new CopyOnWriteArrayList<>();
+
+  List<StateChange> stateOf(UserId user) {
+    return states.stream().filter(change -> change.userId().equals(user)).toList();
+  }
 
   List<RoomChange> changesOf(RoomId room) {
     return changes.stream().filter(change -> change.roomId().equals(room)).toList();
@@ -45,6 +52,11 @@ final class Heard implements DeliveryInbox.Receiver {
   public CompletionStage<Void> onChange(RoomChange change) {
     changes.add(change);
     return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public void onStateChange(StateChange change) {
+    states.add(change);
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.kodama.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jwt.JWTClaimsSet;
@@ -270,7 +269,8 @@ class IdentitiesIT {
             Map.of("sales", List.of(sales.value()), "garden", List.of(garden.value())));
     Person made = person(register(in("sales", "admins"), Map.of()));
     assertThat(made.get("/rooms").each("rooms", "room_id")).containsExactly(sales.toString());
-    await().until(() -> made.get("/stats").status() == 200);
+    api.revocations.refresh();
+    assertThat(made.get("/stats").status()).isEqualTo(200);
 
     // More groups than fit into a token: nothing is known, and nothing changes.
     Map<String, Object> elsewhere = Map.of("groups", "src1");
@@ -283,7 +283,8 @@ class IdentitiesIT {
     person(signIn(in("garden")));
 
     assertThat(made.get("/rooms").each("rooms", "room_id")).containsExactly(garden.toString());
-    await().until(() -> made.get("/stats").status() == 403);
+    api.revocations.refresh();
+    assertThat(made.get("/stats").status()).isEqualTo(403);
     made.post("/rooms/" + garden + "/leave");
     person(signIn(in("garden")));
     assertThat(made.get("/rooms").each("rooms", "room_id")).as("who left stays out").isEmpty();

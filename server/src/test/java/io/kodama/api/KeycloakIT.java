@@ -28,11 +28,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Signing in at a real provider, as a browser does. Keycloak takes minutes to start: -Dlong. */
-@EnabledIfSystemProperty(named = "long", matches = ".*")
+@Tag("long")
 class KeycloakIT {
 
   private static final Path UNPACKED = Path.of("target", "keycloak");

@@ -10,7 +10,8 @@ import io.kodama.mail.Carrier;
 import io.kodama.mail.Letter;
 import io.kodama.mailer.Mailer;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,29 +31,32 @@ class LettersIT {
 
   private final ApiFixture api = ApiFixture.shared();
   private final List<Letter> sent = new CopyOnWriteArrayList<>();
-  private volatile Duration ahead = Duration.ZERO;
-  private volatile Carrier.Outcome outcome = new Carrier.Outcome.Taken();
-  private final Mailer mailer = api.mailer(this::carry, () -> Instant.now().plus(ahead));
-
-  private Carrier.Outcome carry(Letter letter) {
-    if (outcome instanceof Carrier.Outcome.Taken) {
-      sent.add(letter);
-    }
-    return outcome;
-  }
+  private final List<Mailer> mailers = new ArrayList<>();
 
   @AfterEach
   void close() {
-    mailer.close();
+    mailers.forEach(Mailer::close);
+  }
+
+  /** Starts a mailer, which processes the queue at once. Its clock is ahead by the given time. */
+  private void startMailer(Duration ahead, Carrier carrier) {
+    mailers.add(api.mailer(carrier, InstantSource.offset(InstantSource.system(), ahead)));
+  }
+
+  private Carrier.Outcome accept(Letter letter) {
+    sent.add(letter);
+    return new Carrier.Outcome.Taken();
   }
 
   private Letter letterTo(String address) {
+    return letterTo(address, Duration.ZERO);
+  }
+
+  private Letter letterTo(String address, Duration ahead) {
+    startMailer(ahead, this::accept);
     return await()
         .until(
-            () -> {
-              ahead = ahead.plusSeconds(30);
-              return sent.stream().filter(letter -> letter.to().equals(address)).findFirst();
-            },
+            () -> sent.stream().filter(letter -> letter.to().equals(address)).findFirst(),
             Optional::isPresent)
         .orElseThrow();
   }
@@ -97,16 +101,19 @@ class LettersIT {
   void shouldSendAnAdministratorsLinkTooAndWaitForAMailServerThatIsAway() {
     Person ann = api.person();
     String address = withAddress(ann);
-    outcome = new Carrier.Outcome.Later("away");
+    List<String> attempted = new CopyOnWriteArrayList<>();
 
     Reply made = api.admin().post("/admin/users/" + ann.id() + "/reset", "");
 
     assertThat(made.text("sent_to")).isEqualTo(address);
-    await()
-        .during(Duration.ofMillis(300))
-        .until(() -> sent.stream().noneMatch(letter -> letter.to().equals(address)));
-    outcome = new Carrier.Outcome.Taken();
-    assertThat(code(letterTo(address))).isNotEqualTo(made.text("code"));
+    startMailer(
+        Duration.ZERO,
+        letter -> {
+          attempted.add(letter.to());
+          return new Carrier.Outcome.Later("away");
+        });
+    await().until(() -> attempted.contains(address));
+    assertThat(code(letterTo(address, Duration.ofHours(1)))).isNotEqualTo(made.text("code"));
   }
 
   @Test
@@ -134,9 +141,9 @@ class LettersIT {
   @Test
   void shouldSayWhoCannotBeReached() {
     String address = api.newName() + "@nowhere.example";
-    outcome = new Carrier.Outcome.Refused("550 nobody here");
 
     Reply made = api.admin().post("/invites/letters", Map.of("emails", List.of(address)));
+    startMailer(Duration.ZERO, _ -> new Carrier.Outcome.Refused("550 nobody here"));
 
     await()
         .untilAsserted(
@@ -261,6 +268,7 @@ class LettersIT {
     assertThat(ann.get("/invites").json().get("invites")).hasSize(60);
     assertThat(invite(ann, 40).status()).isEqualTo(201);
     assertThat(invite(ann, 1).status()).isEqualTo(429);
+    startMailer(Duration.ZERO, this::accept);
     await()
         .until(
             () -> sent.stream().filter(one -> one.to().endsWith("@batch.example")).count() == 100);

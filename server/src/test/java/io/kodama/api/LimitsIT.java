@@ -238,7 +238,7 @@ class LimitsIT {
     String path = "/rooms/" + api.group(ann) + "/messages";
     CompletableFuture<Reply> first =
         CompletableFuture.supplyAsync(() -> ann.post(path, ApiFixture.message("x")));
-    CompletableFuture<Receipt> receipt = held.poll(10, TimeUnit.SECONDS);
+    CompletableFuture<Receipt> receipt = held.poll(60, TimeUnit.SECONDS);
     assertThat(receipt).isNotNull();
 
     for (Operation operation : api.description().operations()) {
@@ -258,7 +258,7 @@ class LimitsIT {
       }
     }
     receipt.complete(new Receipt.Durable());
-    assertThat(first.get(10, TimeUnit.SECONDS).status()).isEqualTo(202);
+    assertThat(first.get(60, TimeUnit.SECONDS).status()).isEqualTo(202);
     assertThat(ann.get("/users/me").status()).isEqualTo(200);
   }
 }

@@ -58,6 +58,33 @@ class ProfilesIT {
   }
 
   @Test
+  void shouldMarkAUserOnlyWhileTheAccountIsDeactivated() {
+    Person ann = api.person();
+    Person bob = api.person();
+    RoomId direct = api.direct(ann, bob);
+    String account = "/admin/users/" + ann.id();
+
+    for (boolean deactivated : List.of(true, false)) {
+      api.admin().patch(account, Map.of("deactivated", deactivated));
+
+      assertThat(
+              List.of(
+                  bob.get("/users/" + ann.id()).json(),
+                  bob.get("/users?query=" + ann.username()).json().at("/users/0"),
+                  bob.get("/rooms/" + direct).json().get("peer"),
+                  bob.get("/rooms").json().at("/rooms/0/peer"),
+                  bob.get("/rooms/" + direct + "/members").json().at("/members/0")))
+          .extracting(user -> user.path("deactivated").asText("absent"))
+          .containsOnly(deactivated ? "true" : "absent");
+    }
+
+    api.admin().delete(account);
+    assertThat(bob.get("/users/" + ann.id()).json().fieldNames())
+        .toIterable()
+        .containsExactly("user_id", "username", "display_name", "former");
+  }
+
+  @Test
   void shouldTakeAwayWhatIsEmpty() {
     Person ann = api.person();
     Map<String, Object> all =

@@ -20,7 +20,7 @@ final class RawRequest implements AutoCloseable {
 
   private RawRequest(URI server) throws IOException {
     socket = new Socket(server.getHost(), server.getPort());
-    socket.setSoTimeout(20_000);
+    socket.setSoTimeout(60_000);
   }
 
   static RawRequest to(URI server, String text) {
@@ -40,6 +40,12 @@ final class RawRequest implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Ends the request early and waits until the server has closed the connection. */
+  void abort() throws IOException {
+    socket.shutdownOutput();
+    text();
   }
 
   /** Everything that comes until the server closes. */

@@ -3,9 +3,12 @@ package io.kodama.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.auth.AuthenticatorApp;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A code after the password. */
@@ -15,13 +18,25 @@ class SecondStepIT {
 
   private final ApiFixture api = ApiFixture.shared();
   private final Person ann = api.registered();
+  private final Instant now = Instant.now();
   private AuthenticatorApp app = new AuthenticatorApp("");
+
+  @BeforeEach
+  void stopClock() {
+    api.setTwoFactorTime(now);
+  }
+
+  @AfterEach
+  void restartClock() {
+    api.setTwoFactorTime(null);
+  }
 
   private List<String> turnOn() {
     Reply setup = ann.post("/auth/second-step", PASSWORD);
     app = new AuthenticatorApp(setup.text("secret"));
     Reply on =
-        ann.put("/auth/second-step", Map.of("ticket", setup.text("ticket"), "code", app.code(-1)));
+        ann.put(
+            "/auth/second-step", Map.of("ticket", setup.text("ticket"), "code", app.code(now, -1)));
     assertThat(on.status()).as(on.body()).isEqualTo(200);
     return on.json().get("recovery_codes").valueStream().map(code -> code.textValue()).toList();
   }
@@ -52,13 +67,13 @@ class SecondStepIT {
     String ticket = asked.text("ticket");
 
     assertThat(goOn(ticket, "000000").code()).isEqualTo("wrong_code");
-    String code = app.code(0);
+    String code = app.code(now, 0);
     Reply entered = goOn(ticket, code.substring(0, 3) + " " + code.substring(3));
     assertThat(entered.text("device_id")).isEqualTo("laptop");
 
     assertThat(enter(code).code()).isEqualTo("wrong_code");
-    assertThat(goOn(ticket, app.code(1)).code()).as("a ticket too").isEqualTo("wrong_code");
-    assertThat(goOn(ann.token(), app.code(1)).code()).isEqualTo("identity_invalid");
+    assertThat(goOn(ticket, app.code(now, 1)).code()).as("a ticket too").isEqualTo("wrong_code");
+    assertThat(goOn(ann.token(), app.code(now, 1)).code()).isEqualTo("identity_invalid");
     assertThat(api.client.call(ticket, "GET", "/users/me").status()).isEqualTo(401);
   }
 
@@ -82,7 +97,7 @@ class SecondStepIT {
             null, "POST", "/auth/reset", Map.of("code", link, "password", "staple in the rain"));
 
     assertThat(asked.code()).isEqualTo("second_step_required");
-    assertThat(goOn(asked.text("ticket"), app.code(0)).status()).isEqualTo(200);
+    assertThat(goOn(asked.text("ticket"), app.code(now, 0)).status()).isEqualTo(200);
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.kodama.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
@@ -57,7 +56,8 @@ class SignInsIT {
 
     Map<String, String> refresh = Map.of("refresh_token", session.text("refresh_token"));
     assertThat(api.client.call(null, "POST", "/auth/refresh", refresh).status()).isEqualTo(401);
-    await().until(() -> !isIn(laptop));
+    api.revocations.refresh();
+    assertThat(isIn(laptop)).isFalse();
     assertThat(isIn(ann)).isTrue();
     assertThat(ann.delete("/auth/sign-ins/" + id).status()).isEqualTo(404);
   }
@@ -69,7 +69,8 @@ class SignInsIT {
 
     laptop.post("/auth/logout", Map.of("refresh_token", session.text("refresh_token")));
 
-    await().until(() -> !isIn(laptop));
+    api.revocations.refresh();
+    assertThat(isIn(laptop)).isFalse();
   }
 
   @Test
@@ -90,7 +91,8 @@ class SignInsIT {
         ann.put("/auth/password", Map.of("password", ApiFixture.PASSWORD, "new_password", next));
 
     assertThat(changed.status()).isEqualTo(204);
-    await().until(() -> !isIn(laptop));
+    api.revocations.refresh();
+    assertThat(isIn(laptop)).isFalse();
     assertThat(isIn(ann)).isTrue();
     assertThat(login(ApiFixture.PASSWORD).status()).isEqualTo(401);
     assertThat(login(next).status()).isEqualTo(200);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.kodama.files.Source;
 import io.kodama.message.UserId;
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
@@ -13,9 +14,9 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -38,10 +39,15 @@ class SlowDownloadIT {
   void shouldHandTheKernelLittleMoreThanTheReaderTakes(@TempDir Path folder) throws IOException {
     Source file = new Source.Local(Files.write(folder.resolve("file"), new byte[BYTES]), BYTES);
     Answer answer = Answer.ok(new Answer.FilePart(file, 0, BYTES, "text/plain", new UserId(1)));
+    CompletableFuture<Context> eventLoop = new CompletableFuture<>();
     int port =
         vertx
             .createHttpServer()
-            .requestHandler(request -> EncodedAnswer.write(request, answer))
+            .requestHandler(
+                request -> {
+                  eventLoop.complete(vertx.getOrCreateContext());
+                  EncodedAnswer.write(request, answer);
+                })
             .listen(0, "127.0.0.1")
             .await()
             .actualPort();
@@ -50,9 +56,14 @@ class SlowDownloadIT {
       String request = "GET / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
       reader.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
 
-      await()
-          .during(Duration.ofMillis(300))
-          .untilAsserted(() -> assertThat(queuedBytes(port)).isBetween(1L, 512L << 10));
+      await().until(() -> queuedBytes(port) > 0);
+      // In each turn, the event loop writes as much as the kernel accepts.
+      for (int turn = 0; turn < 20; turn++) {
+        CompletableFuture<Long> turned = new CompletableFuture<>();
+        eventLoop.join().runOnContext(_ -> vertx.setTimer(1, turned::complete));
+        turned.join();
+      }
+      assertThat(queuedBytes(port)).isBetween(1L, 512L << 10);
       assertThat(reader.getInputStream().readAllBytes().length).isGreaterThan(BYTES);
     }
   }

@@ -81,6 +81,7 @@ class WireExamplesTest {
           entry("markRead", ReadRoutes.Mark.class),
           entry("markThreadRead", ThreadRoutes.Read.class),
           entry("markUnread", ReadRoutes.Mark.class),
+          entry("markMentionsRead", ReadRoutes.SeenMentions.class),
           entry("linkFiles", FileRoutes.Wanted.class),
           entry("putCursors", SyncRoutes.Acknowledged.class),
           entry("subscribeDevice", DeviceRoutes.Wanted.class),

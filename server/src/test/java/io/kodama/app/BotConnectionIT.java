@@ -19,10 +19,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A bot on a live connection of a whole server. */
+@Tag("system")
 class BotConnectionIT {
 
   private static final ObjectMapper JSON = new ObjectMapper();

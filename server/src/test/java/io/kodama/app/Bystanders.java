@@ -21,8 +21,9 @@ final class Bystanders implements AutoCloseable {
 
   static final int CONNECTIONS = 2;
 
-  /** On a machine that is busy with whatever goes on. */
-  private static final Duration SOON = Duration.ofSeconds(10);
+  /** A latency budget with {@code -Dlong}; otherwise only a guard against hanging. */
+  private static final Duration SOON =
+      Duration.ofSeconds(System.getProperty("long") == null ? 60 : 10);
 
   private static final Duration PAUSE = Duration.ofMillis(50);
   private static final int MESSAGES_OF_A_CONNECTION = 500;

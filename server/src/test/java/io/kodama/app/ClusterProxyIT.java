@@ -3,12 +3,17 @@ package io.kodama.app;
 import io.kodama.LocalhostCertificate;
 import io.kodama.local.NginxServer;
 import io.kodama.local.Part;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** Nginx as it stands before every cluster, with {@code deploy/nginx/nginx.conf} and TLS. */
+@Tag("system")
+@Requires(Program.NGINX)
 class ClusterProxyIT extends ProxyContractTest {
 
   @Override

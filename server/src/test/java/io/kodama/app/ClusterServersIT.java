@@ -15,6 +15,8 @@ import io.kodama.local.PostgresServer;
 import io.kodama.local.RabbitNode;
 import io.kodama.local.RedisServer;
 import io.kodama.runtime.StartFailure;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -30,14 +32,17 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A gateway, an API server and a worker that share nothing but the services of a cluster. */
+@Tag("system")
+@Requires({Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
 class ClusterServersIT {
 
   private static final String PASSWORD = "correct horse battery";
-  private static final Duration SOON = Duration.ofSeconds(20);
+  private static final Duration SOON = Duration.ofSeconds(60);
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   @TempDir private static Path folder;
@@ -104,13 +109,12 @@ class ClusterServersIT {
 
       assertThat(first.message().content()).isEqualTo("over HTTP");
       await()
-          .atMost(SOON)
           .untilAsserted(
               () ->
                   assertThat(aiko.messages(room, null, null, null).messages())
                       .extracting(message -> message.content())
                       .containsExactly("over HTTP", "over WebSocket"));
-      await().atMost(SOON).until(() -> aiko.stats().connections() == 1);
+      await().until(() -> aiko.stats().connections() == 1);
     }
   }
 
@@ -143,7 +147,6 @@ class ClusterServersIT {
     }
 
     await()
-        .atMost(SOON)
         .untilAsserted(
             () ->
                 assertThat(collector.of(message))
@@ -185,7 +188,7 @@ class ClusterServersIT {
 
     redis.kill();
     for (Server server : all) {
-      await().atMost(SOON).until(() -> get(server, "/health/ready").statusCode() == 503);
+      await().until(() -> get(server, "/health/ready").statusCode() == 503);
       assertThat(get(server, "/health/ready").body())
           .contains("\"redis\":false", "\"database\":true", "\"rabbitmq\":true");
       assertThat(get(server, "/health/live").statusCode()).isEqualTo(200);
@@ -193,7 +196,7 @@ class ClusterServersIT {
 
     redis.start();
     for (Server server : all) {
-      await().atMost(SOON).until(() -> get(server, "/health/ready").statusCode() == 200);
+      await().until(() -> get(server, "/health/ready").statusCode() == 200);
     }
   }
 

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -34,9 +35,10 @@ import org.slf4j.LoggerFactory;
 /**
  * The log of a real conversation, at the finest level, tells neither what was said nor a secret.
  */
+@Tag("system")
 class DiscretionIT {
 
-  private static final Duration SOON = Duration.ofSeconds(10);
+  private static final Duration SOON = Duration.ofSeconds(60);
   private static final String SAID = "Meet me at the old cedar";
   private static final String PASSWORD = "nobody guesses this";
   private static final String API_KEY = "kdm_very-secret-key";

@@ -16,10 +16,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The server as people run it: a process, with signals, exit status and what it prints. */
+@Tag("system")
 class EmbeddedProcessIT {
 
   private static final String PASSWORD = "correct horse battery";
@@ -38,10 +40,8 @@ class EmbeddedProcessIT {
           .contains("Stop it with Ctrl-C");
       api(server).register("aiko", PASSWORD, null);
 
-      long began = System.nanoTime();
       server.stop();
 
-      assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(PATIENCE);
       assertThat(server.exitStatus()).hasValue(0);
 
       server.start();
@@ -61,10 +61,8 @@ class EmbeddedProcessIT {
       }
 
       server.kill();
-      long began = System.nanoTime();
       server.start();
 
-      assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(PATIENCE);
       KodamaApi again = api(server).as(api(server).login("aiko", PASSWORD).accessToken());
       assertThat(again.messages(room, null, null, null).messages())
           .extracting(message -> message.content())
@@ -76,6 +74,29 @@ class EmbeddedProcessIT {
   }
 
   @Test
+  @Tag("long")
+  void shouldRestartAfterAKillAndStopWithinThirtySecondsEach() {
+    try (KodamaProcess server = embedded(Map.of())) {
+      server.start();
+      KodamaApi aiko = api(server).as(api(server).register("aiko", PASSWORD, null).accessToken());
+      String room = aiko.createChannel("general").roomId();
+      for (int i = 0; i < 20; i++) {
+        aiko.send(room, UUID.randomUUID(), "message " + i);
+      }
+      server.kill();
+
+      assertThat(timeOf(server::start)).isLessThan(PATIENCE);
+      assertThat(timeOf(server::stop)).isLessThan(PATIENCE);
+    }
+  }
+
+  private static Duration timeOf(Runnable action) {
+    long began = System.nanoTime();
+    action.run();
+    return Duration.ofNanos(System.nanoTime() - began);
+  }
+
+  @Test
   void shouldEndWithOneSentenceWhenThePortIsTaken() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         KodamaProcess server =
@@ -83,12 +104,12 @@ class EmbeddedProcessIT {
                 "kodama",
                 "embedded",
                 folder,
-                ServerProgram.ofThisJvm(),
+                ServerProgram.underTest(),
                 taken.getLocalPort(),
                 "256m",
                 List.of("--data=" + folder.resolve("data")))) {
       server.launch();
-      await().atMost(PATIENCE).until(() -> server.exitStatus().isPresent());
+      await().until(() -> server.exitStatus().isPresent());
 
       assertThat(server.exitStatus()).hasValue(1);
       assertThat(server.tail(100))
@@ -99,7 +120,7 @@ class EmbeddedProcessIT {
   }
 
   private KodamaProcess embedded(Map<String, String> settings) {
-    return KodamaProcess.embedded(folder, ServerProgram.ofThisJvm(), settings);
+    return KodamaProcess.embedded(folder, ServerProgram.underTest(), settings);
   }
 
   private static KodamaApi api(KodamaProcess server) {

@@ -29,10 +29,12 @@ import java.util.stream.LongStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What each export format contains. */
+@Tag("system")
 class ExportFormatsIT {
 
   private static final ObjectMapper JSON = new ObjectMapper();

@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class FrameFuzzer {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int BETWEEN_SIGNS_OF_LIFE = 50;
   private static final int FRAMES_OF_A_CONNECTION = 1_000;
   private static final int LONGEST = 256 * 1024;

@@ -7,18 +7,21 @@ import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.NewRoom;
 import io.kodama.client.http.NewUser;
 import io.kodama.client.http.RoomType;
+import java.lang.ref.Cleaner;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletionService;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>By default a few thousand inputs; a million with {@code -Dlong}, or as many as {@code
  * -Dkodama.fuzz.inputs} says. The same in every run, but for what depends on time.
  */
+@Tag("system")
 class FuzzIT {
 
   private static final int INPUTS =
@@ -38,6 +42,7 @@ class FuzzIT {
 
   private static final int FUZZERS = 4;
   private static final long GROWTH = 32L << 20;
+  private static final Cleaner CLEANER = Cleaner.create();
   private static final String KEY = "kdm_fuzz";
 
   @TempDir private Path folder;
@@ -92,7 +97,6 @@ class FuzzIT {
         Duration took = Duration.ofNanos(System.nanoTime() - started);
 
         await()
-            .atMost(Duration.ofSeconds(30))
             .untilAsserted(
                 () -> assertThat(api.stats().connections()).isEqualTo(Bystanders.CONNECTIONS));
         long growth = usedAfterCollection() - before;
@@ -143,11 +147,14 @@ class FuzzIT {
     }
   }
 
-  private static long usedAfterCollection() throws InterruptedException {
+  private static long usedAfterCollection() {
     long least = Long.MAX_VALUE;
     for (int i = 0; i < 3; i++) {
+      // Buffers that a cleaner releases after one collection are freed by the next.
+      CountDownLatch cleaned = new CountDownLatch(1);
+      CLEANER.register(new Object(), cleaned::countDown);
       System.gc();
-      Thread.sleep(200); // what is cleaned up after a collection
+      await().until(() -> cleaned.getCount() == 0);
       Runtime runtime = Runtime.getRuntime();
       least = Math.min(least, runtime.totalMemory() - runtime.freeMemory());
     }

@@ -29,10 +29,12 @@ import java.util.stream.IntStream;
 import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An import recognizes its file, and counts and names whatever it skips. */
+@Tag("system")
 class ImportReportIT {
 
   private static final String LOG = "{\"level\":\"info\",\"type\":\"user\",\"msg\":\"hello\"}";

@@ -6,6 +6,7 @@ import io.kodama.delivery.Delivery;
 import io.kodama.delivery.Directive;
 import io.kodama.delivery.RoomChange;
 import io.kodama.delivery.RoomSignal;
+import io.kodama.delivery.StateChange;
 import io.kodama.ingest.IngestBatch.Refused;
 import io.kodama.message.Draft;
 import io.kodama.message.Message;
@@ -74,6 +75,11 @@ class LateRefusalsTest {
 
     @Override
     public CompletionStage<Void> changed(RoomChange change) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<Void> stateChanged(StateChange change) {
       throw new UnsupportedOperationException();
     }
 

@@ -20,10 +20,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an administrator brings in the page, and members take along. */
+@Tag("system")
 class PageMovesIT {
 
   private static final String TALK =

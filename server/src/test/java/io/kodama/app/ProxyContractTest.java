@@ -41,7 +41,7 @@ abstract class ProxyContractTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String PASSWORD = "correct horse battery";
   private static final int AT_ONCE = 4;
-  private static final Duration SOON = Duration.ofSeconds(20);
+  private static final Duration SOON = Duration.ofSeconds(60);
 
   /** What somebody sends to be taken for somebody else. */
   private static final List<String> FORGED =

@@ -16,6 +16,8 @@ import io.kodama.releases.Programs;
 import io.kodama.releases.Release;
 import io.kodama.releases.Visit;
 import io.kodama.store.postgres.EmbeddedPostgres;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -36,6 +38,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /** Today's server on what the servers of earlier releases left. */
+@Tag("system")
 class ReleasedDataIT {
 
   /** Moves deadlines as if the recorded server had been running until a moment ago. */
@@ -171,6 +175,7 @@ class ReleasedDataIT {
    * find each row as they wrote it.
    */
   @Test
+  @Requires(Program.POSTGRESQL)
   void shouldKeepEveryRowOfTheLatestReleaseWhenAClusterMigrates() throws Exception {
     Release latest = Release.all().getLast();
     try (PostgresServer postgres = PostgresServer.temporary(folder)) {

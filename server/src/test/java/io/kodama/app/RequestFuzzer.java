@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestFuzzer {
 
-  private static final int PATIENCE_MILLIS = 30_000;
+  private static final int PATIENCE_MILLIS = 60_000;
   private static final int ROOM_FOR = 50;
 
   /** What is no HTTP, or too long, is the last of its connection. */

@@ -32,14 +32,16 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A whole embedded server, started and stopped. */
+@Tag("system")
 class ServerIT {
 
   private static final String PASSWORD = "correct horse battery";
-  private static final Duration SOON = Duration.ofSeconds(10);
+  private static final Duration SOON = Duration.ofSeconds(60);
 
   @TempDir private static Path sharedFolder;
   private static Server shared;
@@ -182,7 +184,6 @@ class ServerIT {
 
       // A byte at each look: the connection is never idle.
       await()
-          .atMost(SOON)
           .pollInterval(Duration.ofMillis(100))
           .until(
               () -> {
@@ -248,13 +249,16 @@ class ServerIT {
       connection.send(new ClientFrame.Send(UUID.randomUUID().toString(), room, "hello", "text"));
       connection.await(ServerFrame.Live.class, SOON);
 
-      assertThat(get("/metrics"))
-          .contains("kodama_gateway_connections 1.0")
-          .contains("kodama_worker_partitions 8.0")
-          .contains("kodama_ingest_window_drafts")
-          .contains("kodama_ingest_queue_age_seconds")
-          .containsPattern("kodama_messages_stored_total [1-9]")
-          .containsPattern("kodama_messages_delivered_total [1-9]");
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(get("/metrics"))
+                      .contains("kodama_gateway_connections 1.0")
+                      .contains("kodama_worker_partitions 8.0")
+                      .contains("kodama_ingest_window_drafts")
+                      .contains("kodama_ingest_queue_age_seconds")
+                      .containsPattern("kodama_messages_stored_total [1-9]")
+                      .containsPattern("kodama_messages_delivered_total [1-9]"));
     }
   }
 

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.kodama.LocalhostCertificate;
 import io.kodama.local.Part;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -15,14 +17,16 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nginx before one process, with the site file that {@code docs/operations.md} has to copy. */
+@Tag("system")
+@Requires(Program.NGINX)
 class SiteProxyIT extends ProxyContractTest {
 
   private static final Pattern SITE = Pattern.compile("(?s)```nginx\\n(.*?)```");
@@ -64,7 +68,7 @@ class SiteProxyIT extends ProxyContractTest {
     Files.writeString(folder.resolve("nginx.conf"), AROUND);
 
     Process nginx = nginx(folder);
-    await().atMost(Duration.ofSeconds(20)).until(() -> answers(http) || !nginx.isAlive());
+    await().until(() -> answers(http) || !nginx.isAlive());
     assertThat(nginx.isAlive()).as(Files.readString(folder.resolve("log"))).isTrue();
     return new Proxy(
         () -> nginx.destroy(),

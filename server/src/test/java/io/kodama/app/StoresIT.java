@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kodama.config.DbConfig;
 import io.kodama.local.PostgresServer;
 import io.kodama.runtime.StartFailure;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("system")
+@Requires(Program.POSTGRESQL)
 class StoresIT {
 
   @TempDir private Path folder;

@@ -17,29 +17,35 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** TLS at the server's own port, with certificates that were made for the test. */
+@Tag("system")
 class TlsIT {
 
-  /** Far more than it takes, for a machine that does much else. */
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static LocalhostCertificate certificate;
+  private static LocalhostCertificate renewed;
 
   @TempDir private Path folder;
-  private LocalhostCertificate certificate;
+
+  @BeforeAll
+  static void makeCertificates(@TempDir Path keyStores) throws Exception {
+    certificate = LocalhostCertificate.make(keyStores.resolve("keys.p12"));
+    renewed = LocalhostCertificate.make(keyStores.resolve("new.p12"));
+  }
 
   @BeforeEach
-  void makeCertificate() throws Exception {
-    certificate = LocalhostCertificate.make(folder.resolve("keys.p12"));
+  void installCertificate() throws Exception {
     install(certificate);
   }
 
@@ -57,13 +63,12 @@ class TlsIT {
       WebSocket socket = connect(http, server.url(), closed);
       assertThat(socket.getSubprotocol()).isEqualTo("kodama.v1");
       sayHelloWithABadToken(socket);
-      assertThat(closed.get(10, TimeUnit.SECONDS)).startsWith("4401");
+      assertThat(closed.get(60, TimeUnit.SECONDS)).startsWith("4401");
     }
   }
 
   @Test
   void shouldShowARenewedCertificateWithoutCuttingConnections() throws Exception {
-    LocalhostCertificate renewed = LocalhostCertificate.make(folder.resolve("new.p12"));
     try (Server server = server();
         HttpClient before = trusting(certificate);
         HttpClient after = trusting(renewed)) {
@@ -77,10 +82,10 @@ class TlsIT {
       assertThat(get(after, server.url()).body()).isEqualTo("live\n");
       CompletableFuture<String> closedAfter = new CompletableFuture<>();
       sayHelloWithABadToken(connect(after, server.url(), closedAfter));
-      assertThat(closedAfter.get(10, TimeUnit.SECONDS)).startsWith("4401");
+      assertThat(closedAfter.get(60, TimeUnit.SECONDS)).startsWith("4401");
       assertThat(closed).isNotDone();
       sayHelloWithABadToken(socket);
-      assertThat(closed.get(10, TimeUnit.SECONDS)).startsWith("4401");
+      assertThat(closed.get(60, TimeUnit.SECONDS)).startsWith("4401");
 
       Files.writeString(folder.resolve("server.key"), certificate.key());
       server.reload();
@@ -90,18 +95,17 @@ class TlsIT {
 
   @Test
   void shouldReadFilesAgainInsteadOfEndingOnHangUp() throws Exception {
-    LocalhostCertificate renewed = LocalhostCertificate.make(folder.resolve("new.p12"));
     TestServers.installation(Files.createDirectory(folder.resolve("data")));
     try (KodamaProcess server =
-            KodamaProcess.embedded(folder, ServerProgram.ofThisJvm(), settings());
+            KodamaProcess.embedded(folder, ServerProgram.underTest(), settings());
         HttpClient after = trusting(renewed)) {
-      server.launch();
-      await().atMost(PATIENCE).until(() -> server.tail(100).contains("is ready at https://"));
+      HangUpSignal.runUnignored(server::launch);
+      await().until(() -> server.tail(100).contains("is ready at https://"));
 
       install(renewed);
       hangUp(server);
 
-      await().atMost(PATIENCE).until(() -> server.tail(100).contains("server.crt is in use"));
+      await().until(() -> server.tail(100).contains("server.crt is in use"));
       assertThat(get(after, "https://localhost:" + server.port()).body()).isEqualTo("live\n");
     }
   }
@@ -163,7 +167,7 @@ class TlsIT {
     return http.newWebSocketBuilder()
         .subprotocols("kodama.v1")
         .buildAsync(URI.create(url.replace("https", "wss") + "/ws"), new Closing(closed))
-        .get(10, TimeUnit.SECONDS);
+        .get(60, TimeUnit.SECONDS);
   }
 
   private static void sayHelloWithABadToken(WebSocket socket) {
@@ -172,7 +176,7 @@ class TlsIT {
 
   private static void hangUp(KodamaProcess server) throws Exception {
     String pid = String.valueOf(server.pid().orElseThrow());
-    assertThat(new ProcessBuilder("kill", "-HUP", pid).start().waitFor()).isZero();
+    assertThat(new ProcessBuilder("sh", "-c", "kill -HUP " + pid).start().waitFor()).isZero();
   }
 
   private record Closing(CompletableFuture<String> closed) implements WebSocket.Listener {

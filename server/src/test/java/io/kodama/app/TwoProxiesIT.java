@@ -3,13 +3,18 @@ package io.kodama.app;
 import io.kodama.LocalhostCertificate;
 import io.kodama.local.NginxServer;
 import io.kodama.local.Part;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /**
  * A cluster's Nginx behind another that holds the certificate, as {@code deploy/compose} has it.
  */
+@Tag("system")
+@Requires(Program.NGINX)
 class TwoProxiesIT extends SiteProxyIT {
 
   @Override

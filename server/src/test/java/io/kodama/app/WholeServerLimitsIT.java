@@ -16,13 +16,13 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Limits and metrics that depend on the real HTTP port and wiring. The tests share one server. */
 @SuppressWarnings("NullAway.Init")
+@Tag("system")
 class WholeServerLimitsIT {
 
   private static Server server;
@@ -81,9 +82,7 @@ class WholeServerLimitsIT {
 
     String status = "/admin/imports/" + calls.call("POST", path, admin, Map.of()).text("import_id");
 
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> !calls.get(status, admin).text("state").equals("running"));
+    await().until(() -> !calls.get(status, admin).text("state").equals("running"));
   }
 
   @Test

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class PasswordHasherTest {
 
-  private final PasswordHasher hasher = new PasswordHasher(1, Duration.ofSeconds(20));
+  private final PasswordHasher hasher = new PasswordHasher(1, Duration.ofSeconds(60));
 
   @Test
   void shouldKnowAPasswordAgain() {

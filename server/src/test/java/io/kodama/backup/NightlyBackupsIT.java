@@ -19,9 +19,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("system")
 class NightlyBackupsIT {
 
   private static final ZoneId TOKYO = ZoneId.of("Asia/Tokyo");
@@ -29,9 +33,23 @@ class NightlyBackupsIT {
   /** In Tokyo, four in the morning. */
   private static final Instant MONDAY = Instant.parse("2026-05-03T19:00:00Z");
 
+  @TempDir private static Path data;
+  private static Server server;
+
   @TempDir private Path folder;
 
   private Instant now = MONDAY;
+
+  @BeforeAll
+  static void startServer() throws Exception {
+    server = TestServers.start(data);
+    TestServers.api(server).register("ann", "staple in the rain", null);
+  }
+
+  @AfterAll
+  static void stopServer() {
+    server.close();
+  }
 
   /** A disk that is gone when the backup is to move there. */
   private record AwayPlace(FolderPlace place) implements BackupPlace {
@@ -83,7 +101,7 @@ class NightlyBackupsIT {
 
   @Test
   void shouldKeepOneADayForAsLongAsWantedThatWasBroughtBackAsATrial() throws Exception {
-    Path data = Files.createDirectory(folder.resolve("data"));
+
     Config config =
         TestServers.config(
             data,
@@ -91,9 +109,7 @@ class NightlyBackupsIT {
                 "backup.at", "03:30",
                 "backup.keep", "2d",
                 "backup.dir", folder.resolve("backups").toString()));
-    try (Server server = TestServers.start(data);
-        NightlyBackups backups = backups(config, new FolderPlace(config.backup().dir()))) {
-      TestServers.api(server).register("ann", "staple in the rain", null);
+    try (NightlyBackups backups = backups(config, new FolderPlace(config.backup().dir()))) {
 
       makeIfDue(backups);
       assertThat(kept()).containsExactly("kodama-2026-05-04T04-00.tar.gz");
@@ -123,11 +139,10 @@ class NightlyBackupsIT {
 
   @Test
   void shouldLeaveNothingBehindWhenThePlaceIsAway() throws Exception {
-    Path data = Files.createDirectory(folder.resolve("data"));
+
     Config config = TestServers.config(data, Map.of("backup.at", "3:30"));
     BackupPlace away = new AwayPlace(new FolderPlace(folder.resolve("backups")));
-    try (Server server = TestServers.start(data);
-        NightlyBackups backups = backups(config, away)) {
+    try (NightlyBackups backups = backups(config, away)) {
       assertThat(server.port()).isPositive();
       backups.makeIfDue();
     }
@@ -150,12 +165,9 @@ class NightlyBackupsIT {
 
   @Test
   void shouldNoticeAByteThatIsNoLongerWhatItWas() throws Exception {
-    Path data = Files.createDirectory(folder.resolve("data"));
+
     Path file = folder.resolve("kodama.tar.gz");
-    try (Server server = TestServers.start(data)) {
-      TestServers.api(server).register("ann", "staple in the rain", null);
-      Backup.write(TestServers.config(data, Map.of()), file);
-    }
+    Backup.write(TestServers.config(data, Map.of()), file);
     try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
       bytes.seek(bytes.length() / 2);
       int one = bytes.read();

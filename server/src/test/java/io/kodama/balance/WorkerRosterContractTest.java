@@ -3,13 +3,10 @@ package io.kodama.balance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** What every roster keeps. */
 public abstract class WorkerRosterContractTest {
-
-  protected static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /** The same at each call within one test. */
   protected abstract WorkerRoster roster();
@@ -19,19 +16,18 @@ public abstract class WorkerRosterContractTest {
     roster().join();
 
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(roster().live())
                     .hasValueSatisfying(live -> assertThat(live).contains(roster().workerId())));
-    await().atMost(PATIENCE).until(roster()::isReady);
+    await().until(roster()::isReady);
   }
 
   @Test
   void shouldNameEachWorkerOnce() {
     roster().join();
 
-    await().atMost(PATIENCE).until(() -> roster().live().isPresent());
+    await().until(() -> roster().live().isPresent());
     assertThat(roster().live().orElseThrow()).doesNotHaveDuplicates();
   }
 

@@ -15,6 +15,7 @@ import io.kodama.config.Config;
 import io.kodama.message.Draft;
 import io.kodama.message.RoomId;
 import io.kodama.push.http.StandardWebhook;
+import io.kodama.store.ListenerStore;
 import io.kodama.store.postgres.PostgresMessageStore;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,29 +30,52 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Another program that hears what is said, and is not always there. */
+@Tag("system")
 class CalloutsIT {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  @TempDir private Path folder;
+  /** Shared by the tests that allow calls to the loopback address. Each uses its own room. */
+  private static Server server;
+
+  private static Installation installation;
+
+  private final String username = "u" + UUID.randomUUID().toString().substring(0, 8);
 
   private final HttpClient http = HttpClient.newHttpClient();
   private final List<String> heard = new CopyOnWriteArrayList<>();
-  private final AtomicInteger refusals = new AtomicInteger();
+  private volatile boolean refusing;
   private HttpServer program;
   private volatile String secret = "";
   private String api = "";
   private String token = "";
   private String room = "";
+
+  @BeforeAll
+  static void startServer(@TempDir Path folder) throws Exception {
+    TestServers.installation(folder);
+    Config config = TestServers.config(folder, Map.of("push.private-networks", "127.0.0.0/8"));
+    server = Server.start(config);
+    installation = Installation.open(config);
+  }
+
+  @AfterAll
+  static void stopServer() throws Exception {
+    installation.close();
+    server.close();
+  }
 
   @BeforeEach
   void listen() throws IOException {
@@ -75,7 +99,7 @@ class CalloutsIT {
             headers.getFirst("webhook-id"),
             headers.getFirst("webhook-timestamp"),
             body);
-    boolean isRefused = refusals.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
+    boolean isRefused = refusing;
     if (!isRefused && signature.equals(headers.getFirst("webhook-signature"))) {
       JsonNode event = JSON.readTree(body);
       heard.add(event.get("type").textValue() + " " + event.at("/data/content").textValue());
@@ -97,10 +121,10 @@ class CalloutsIT {
     }
   }
 
-  private void open(Server server) {
-    api = server.url() + "/api/v1";
+  private void open(Server at) {
+    api = at.url() + "/api/v1";
     token =
-        call("POST", "/auth/register", Map.of("username", "ann", "password", "correct horse"))
+        call("POST", "/auth/register", Map.of("username", username, "password", "correct horse"))
             .get("access_token")
             .textValue();
     room =
@@ -125,77 +149,81 @@ class CalloutsIT {
   }
 
   @Test
-  void shouldTellEverythingInItsOrderAlsoAfterTheProgramWasAway() throws Exception {
-    TestServers.installation(folder);
-    try (Server server =
-        Server.start(TestServers.config(folder, Map.of("push.private-networks", "127.0.0.0/8")))) {
-      refusals.set(1);
-      open(server);
+  void shouldTellEverythingInItsOrderAlsoAfterTheProgramWasAway() {
+    refusing = true;
+    open(server);
 
-      say("one");
-      await().until(() -> listener().has("error"));
-      assertThat(listener().get("error").textValue()).startsWith("503");
-      say("two");
-      say("three");
-      await()
-          .until(
-              () ->
-                  heard.equals(
-                      List.of(
-                          "message.created one", "message.created two", "message.created three")));
+    say("one");
+    await().until(() -> listener().has("error"));
+    assertThat(listener().get("error").textValue()).startsWith("503");
+    say("two");
+    say("three");
+    refusing = false;
+    await().until(() -> !heard.isEmpty() || skipBackoff());
+    await()
+        .until(
+            () ->
+                heard.equals(
+                    List.of(
+                        "message.created one", "message.created two", "message.created three")));
 
-      call("PATCH", room + "/messages/2", Map.of("content", "two and a half"));
-      await().until(() -> heard.contains("message.changed two and a half"));
-      assertThat(listener().has("error")).isFalse();
-    }
+    call("PATCH", room + "/messages/2", Map.of("content", "two and a half"));
+    await().until(() -> heard.contains("message.changed two and a half"));
+    assertThat(listener().has("error")).isFalse();
+  }
+
+  /** Makes a webhook that waits for a retry due now. Returns false while a delivery is running. */
+  private static boolean skipBackoff() {
+    ListenerStore listeners = installation.stores().listeners();
+    Instant now = Instant.now();
+    // Later than the first retries, and earlier than the end of a running delivery's lease.
+    Instant later = now.plusSeconds(60);
+    Optional<ListenerStore.Task> task = listeners.take(later, later, new Slots().excluded());
+    task.ifPresent(taken -> listeners.release(taken, now));
+    return task.isPresent();
   }
 
   @Test
-  void shouldKeepWhatWasNotHeardWithinADay() throws Exception {
-    TestServers.installation(folder);
-    Config config = TestServers.config(folder, Map.of("push.private-networks", "127.0.0.0/8"));
-    try (Server server = Server.start(config)) {
-      refusals.set(1);
-      open(server);
+  void shouldKeepWhatWasNotHeardWithinADay() {
+    refusing = true;
+    open(server);
 
-      sayTwoDaysAgo(config, "too late");
-      await().until(() -> listener().get("untold").longValue() == 1);
-      say("on time");
-      await().until(() -> heard.equals(List.of("message.created on time")));
+    sayTwoDaysAgo("too late");
+    await().until(() -> listener().get("untold").longValue() == 1);
+    refusing = false;
+    say("on time");
+    await().until(() -> heard.equals(List.of("message.created on time")));
 
-      String untold = room + "/listeners/" + listener().get("listener_id").textValue() + "/untold";
-      JsonNode one = call("GET", untold, Map.of()).at("/untold/0");
-      assertThat(one.get("seq").longValue()).isEqualTo(1);
-      assertThat(one.get("error").textValue()).startsWith("503");
-      call("POST", untold, Map.of());
-      await().until(() -> heard.contains("message.created too late"));
-      await().until(() -> listener().get("untold").longValue() == 0);
-    }
+    String untold = room + "/listeners/" + listener().get("listener_id").textValue() + "/untold";
+    JsonNode one = call("GET", untold, Map.of()).at("/untold/0");
+    assertThat(one.get("seq").longValue()).isEqualTo(1);
+    assertThat(one.get("error").textValue()).startsWith("503");
+    call("POST", untold, Map.of());
+    await().until(() -> heard.contains("message.created too late"));
+    await().until(() -> listener().get("untold").longValue() == 0);
   }
 
-  private void sayTwoDaysAgo(Config config, String text) throws Exception {
-    try (Installation installation = Installation.open(config)) {
-      Stores stores = installation.stores();
-      RoomId id = RoomId.parse(room.substring(room.lastIndexOf('/') + 1)).orElseThrow();
-      new PostgresMessageStore(stores.database(), installation.ids())
-          .append(
-              List.of(
-                  new Draft(
-                      id,
-                      stores.users().credentials("ann").orElseThrow().user().userId(),
-                      UUID.randomUUID(),
-                      "text",
-                      text,
-                      Instant.now().minus(Duration.ofDays(2)),
-                      null)));
-    }
+  private void sayTwoDaysAgo(String text) {
+    Stores stores = installation.stores();
+    RoomId id = RoomId.parse(room.substring(room.lastIndexOf('/') + 1)).orElseThrow();
+    new PostgresMessageStore(stores.database(), installation.ids())
+        .append(
+            List.of(
+                new Draft(
+                    id,
+                    stores.users().credentials(username).orElseThrow().user().userId(),
+                    UUID.randomUUID(),
+                    "text",
+                    text,
+                    Instant.now().minus(Duration.ofDays(2)),
+                    null)));
   }
 
   @Test
-  void shouldCallNobodyBehindTheFirewallUnlessToldTo() throws Exception {
+  void shouldCallNobodyBehindTheFirewallUnlessToldTo(@TempDir Path folder) throws Exception {
     TestServers.installation(folder);
-    try (Server server = Server.start(TestServers.config(folder, Map.of()))) {
-      open(server);
+    try (Server strict = Server.start(TestServers.config(folder, Map.of()))) {
+      open(strict);
 
       say("one");
 

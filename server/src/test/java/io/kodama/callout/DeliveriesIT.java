@@ -126,7 +126,7 @@ class DeliveriesIT {
   private void deliverAfter(Duration time) throws InterruptedException {
     now = now.plus(time);
     startTurns();
-    await().pollInterval(Duration.ofMillis(10)).until(callouts::isIdle);
+    await().until(callouts::isIdle);
   }
 
   private void deliver() throws InterruptedException {

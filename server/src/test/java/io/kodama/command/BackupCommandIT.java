@@ -21,11 +21,13 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** One file with everything, written while people chat, and brought back elsewhere. */
+@Tag("system")
 class BackupCommandIT {
 
   private static final String PASSWORD = "staple in the rain";

@@ -29,10 +29,12 @@ import java.util.stream.Collectors;
 import javax.imageio.ImageIO;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What people said, on its way to other places. */
+@Tag("system")
 class ExportCommandIT {
 
   private static final String CHAT =

@@ -9,9 +9,12 @@ import io.kodama.app.Server;
 import io.kodama.app.Stores;
 import io.kodama.app.TestServers;
 import io.kodama.message.Message;
+import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.store.ChangeStore.Change;
 import io.kodama.store.ChangeStore.Wanted;
+import io.kodama.store.MemberStateStore.MemberState;
+import io.kodama.store.MemberStateStore.UnreadMention;
 import io.kodama.store.PageRange;
 import io.kodama.store.RoomHead;
 import io.kodama.store.RoomStore.RoomPosition;
@@ -34,14 +37,17 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Moving in from another chat, while people use the server. */
+@Tag("system")
 class ImportCommandIT {
 
   private static final String PEOPLE =
@@ -103,6 +109,18 @@ class ImportCommandIT {
     return messages;
   }
 
+  /** Once a member has read mentions, the read marker no longer decides which are unread. */
+  private List<UnreadMention> unreadMentionsThenRead(String username) throws Exception {
+    try (Installation installation = Installation.open(TestServers.config(folder, Map.of()))) {
+      Stores stores = installation.stores();
+      UserId user = stores.users().credentials(username).orElseThrow().user().userId();
+      RoomId room = stores.rooms().positionsOf(user).getFirst().roomId();
+      MemberState state = stores.memberStates().states(user, List.of(room)).get(room);
+      stores.memberStates().readAllMentions(room, user);
+      return Objects.requireNonNull(state).mentions();
+    }
+  }
+
   @Test
   void shouldBringEachMessageOnceWithAllThatItIs() throws Exception {
     TestServers.installation(folder);
@@ -114,11 +132,14 @@ class ImportCommandIT {
       assertThat(first).isEqualTo(trial).contains("people 2 2 0 0 0", "messages 3 3 0 0 0");
       assertThat(run(export)).contains("rooms 1 0 1 0 0", "messages 3 0 3 0 0", "files 1 0 1 0 0");
 
+      assertThat(unreadMentionsThenRead("maru")).isEmpty();
+
       String later =
           """
-          {"type":"post","post":{"team":"a","channel":"plans","user":"yuzu","message":"later","create_at":1777700000000}}
+          {"type":"post","post":{"team":"a","channel":"plans","user":"yuzu","message":"@maru","create_at":1777700000000}}
           """;
       assertThat(run(export(later, POSTS, PEOPLE).toString())).contains("messages 4 1 3 0 0");
+      assertThat(unreadMentionsThenRead("maru")).isEmpty();
     }
     try (Installation installation = Installation.open(TestServers.config(folder, Map.of()))) {
       List<Message> messages = messages(installation.stores(), "yuzu");

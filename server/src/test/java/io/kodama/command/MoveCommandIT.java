@@ -11,6 +11,8 @@ import io.kodama.local.PostgresServer;
 import io.kodama.store.postgres.OtherDatabase;
 import io.kodama.store.postgres.TestPostgres;
 import io.kodama.store.postgres.TestRoles;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -19,11 +21,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** From a server by itself to a cluster's database. */
+@Tag("system")
+@Requires(Program.POSTGRESQL)
 class MoveCommandIT {
 
   @TempDir private Path folder;

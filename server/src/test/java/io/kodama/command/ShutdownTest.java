@@ -20,7 +20,7 @@ class ShutdownTest {
     new Shutdown(closed::countDown, Duration.ofMinutes(1), exits::add).run();
 
     assertThat(closed.getCount()).isZero();
-    assertThat(exits.poll(5, TimeUnit.SECONDS)).isZero();
+    assertThat(exits.poll(60, TimeUnit.SECONDS)).isZero();
     assertThat(exits).isEmpty();
   }
 
@@ -30,7 +30,7 @@ class ShutdownTest {
     Thread hanging =
         Thread.startVirtualThread(new Shutdown(never::await, Duration.ofMillis(50), exits::add));
 
-    assertThat(exits.poll(5, TimeUnit.SECONDS)).isEqualTo(1);
+    assertThat(exits.poll(60, TimeUnit.SECONDS)).isEqualTo(1);
     assertThat(hanging.isAlive()).isTrue();
     never.countDown();
   }
@@ -44,6 +44,6 @@ class ShutdownTest {
 
     new Shutdown(failing, Duration.ofMinutes(1), exits::add).run();
 
-    assertThat(exits.poll(5, TimeUnit.SECONDS)).isEqualTo(1);
+    assertThat(exits.poll(60, TimeUnit.SECONDS)).isEqualTo(1);
   }
 }

@@ -14,11 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** People and the team by commands, while the server runs and while it does not. */
+@Tag("system")
 class UserCommandIT {
 
   private static final String ADDRESS = "http://localhost:8080";

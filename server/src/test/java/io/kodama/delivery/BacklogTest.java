@@ -3,12 +3,13 @@ package io.kodama.delivery;
 import static io.kodama.delivery.Hints.ROOM;
 import static io.kodama.delivery.Hints.USER;
 import static io.kodama.delivery.Soon.soon;
-import static io.kodama.delivery.Soon.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,8 @@ class BacklogTest {
   private static final RoomSignal SIGNAL = new RoomSignal.Typing(ROOM, USER, true);
 
   private final RecordingReceiver receiver = new RecordingReceiver();
-  private final Backlog backlog = Backlog.start(receiver, 100);
+  private final AtomicLong nanos = new AtomicLong();
+  private final Backlog backlog = Backlog.start(receiver, 100, nanos::get);
 
   @AfterEach
   void close() {
@@ -76,7 +78,11 @@ class BacklogTest {
     }
 
     soon().until(() -> receiver.losses.get() >= 1);
-    soon().during(Duration.ofMillis(500)).until(() -> receiver.losses.get() <= 2);
+    // An overdue loss is reported before the marker.
+    advance(Duration.ofSeconds(3));
+    backlog.offer(this::signal, 1);
+    soon().until(() -> receiver.heard.size() == 1);
+    assertThat(receiver.losses).hasValueLessThanOrEqualTo(2);
   }
 
   @Test
@@ -84,7 +90,12 @@ class BacklogTest {
     backlog.lost();
     soon().until(() -> receiver.losses.get() == 1);
 
+    advance(Duration.ofMillis(999));
     backlog.lost();
+    backlog.offer(this::signal, 1);
+    soon().until(() -> receiver.heard.size() == 1);
+    assertThat(receiver.losses).as("at most one report a second").hasValue(1);
+    advance(Duration.ofMillis(1));
 
     soon().until(() -> receiver.losses.get() == 2);
   }
@@ -95,7 +106,9 @@ class BacklogTest {
     backlog.offer(new Refilling(ended), 1);
     backlog.lost();
 
-    within(Duration.ofSeconds(10)).until(() -> receiver.losses.get() == 1);
+    advance(Duration.ofMillis(2001));
+
+    soon().until(() -> receiver.losses.get() == 1);
     ended.countDown();
   }
 
@@ -120,7 +133,14 @@ class BacklogTest {
   void shouldDropWhatWaitsWhenClosed() {
     AtomicInteger dropped = new AtomicInteger();
     CountDownLatch stalled = new CountDownLatch(1);
-    backlog.offer(receiver -> awaitUnchecked(stalled), 1);
+    CompletableFuture<Thread> running = new CompletableFuture<>();
+    backlog.offer(
+        _ -> {
+          running.complete(Thread.currentThread());
+          awaitUnchecked(stalled);
+        },
+        1);
+    soon().until(running::isDone);
     backlog.offer(
         new Backlog.Hint() {
           @Override
@@ -140,7 +160,12 @@ class BacklogTest {
 
     assertThat(dropped).hasValue(1);
     assertThat(backlog.offer(this::signal, 1)).isFalse();
-    soon().during(Duration.ofMillis(100)).until(receiver.heard::isEmpty);
+    soon().until(() -> !running.join().isAlive());
+    assertThat(receiver.heard).isEmpty();
+  }
+
+  private void advance(Duration time) {
+    nanos.addAndGet(time.toNanos());
   }
 
   private void signal(DeliveryInbox.Receiver told) {

@@ -8,8 +8,6 @@ import static io.kodama.delivery.Hints.message;
 import static io.kodama.delivery.Hints.messages;
 import static io.kodama.delivery.Hints.room;
 import static io.kodama.delivery.Soon.soon;
-import static io.kodama.delivery.Soon.within;
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,6 +19,7 @@ import io.kodama.message.Room;
 import io.kodama.message.RoomId;
 import io.kodama.message.RoomType;
 import io.kodama.message.UserId;
+import io.kodama.redis.ManualTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,8 +27,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +47,12 @@ public abstract class DeliveryContractTest {
 
   /** The inbox of {@link #GATEWAY}, not open yet. */
   protected abstract DeliveryInbox inbox();
+
+  /** The clock and scheduler of the delivery and the inbox. */
+  protected abstract ManualTime time();
+
+  /** Waits until the threads that call the receiver are finished with the closed inbox. */
+  protected abstract void awaitInboxStopped();
 
   @Test
   void shouldBringMessagesAsTheyWereCommitted() {
@@ -96,6 +99,8 @@ public abstract class DeliveryContractTest {
             new RoomChange.RoleChanged(ROOM, USER, Role.ADMIN),
             new RoomChange.Updated(room(ROOM, "")),
             new RoomChange.Deleted(ROOM),
+            new StateChange(USER, StateChange.Topic.THREADS, OTHER_ROOM),
+            new StateChange(USER, StateChange.Topic.SAVED, null),
             new Directive.DraftRefused(Long.MAX_VALUE, ROOM, new UUID(3, 4), Refusal.UNSTORABLE),
             new Directive.Replaced(17));
 
@@ -163,9 +168,10 @@ public abstract class DeliveryContractTest {
     CompletableFuture<Void> changed = say(new RoomChange.Deleted(ROOM));
 
     soon().until(() -> !receiver.heard.isEmpty());
-    soon().during(Duration.ofMillis(200)).until(() -> !changed.isDone());
+    applyMarkerChange();
+    assertThat(changed).isNotDone();
     applied.complete(null);
-    within(Duration.ofSeconds(1)).until(changed::isDone);
+
     join(changed);
   }
 
@@ -173,12 +179,15 @@ public abstract class DeliveryContractTest {
   void shouldCompleteAChangeAfterTwoSecondsWhenItIsNotApplied() {
     open(ROOM);
     receiver.applied = new CompletableFuture<>();
-    long began = System.nanoTime();
+    CompletableFuture<Void> changed = say(new RoomChange.Deleted(ROOM));
+    soon().until(() -> !receiver.heard.isEmpty());
 
-    join(say(new RoomChange.Deleted(ROOM)));
+    time().advance(BOUND.minusMillis(1));
+    applyMarkerChange();
+    assertThat(changed).isNotDone();
+    time().advance(Duration.ofMillis(200));
 
-    assertThat(Duration.ofNanos(System.nanoTime() - began))
-        .isBetween(BOUND.minusMillis(50), BOUND.plusMillis(900));
+    join(changed);
   }
 
   @Test
@@ -212,7 +221,7 @@ public abstract class DeliveryContractTest {
     }
 
     soon().until(() -> receiver.messages().size() == 199);
-    soon().during(Duration.ofMillis(300)).until(() -> receiver.losses.get() == 0);
+    assertNoLoss();
   }
 
   @Test
@@ -231,12 +240,13 @@ public abstract class DeliveryContractTest {
 
     receiver.goOn();
 
-    within(Duration.ofSeconds(10)).until(() -> receiver.losses.get() == 1);
+    soon().until(() -> receiver.losses.get() == 1);
     assertThat(receiver.messages().size()).isPositive().isLessThan(sent);
     assertThat(receiver.messages()).extracting(Message::seq).isSorted();
-    int before = receiver.messages().size();
-    join(delivery().committed(List.of(message(ROOM, sent + 1)), COMMITTED));
-    soon().until(() -> receiver.messages().size() == before + 1);
+    Message next = message(ROOM, sent + 1);
+    join(delivery().committed(List.of(next), COMMITTED));
+    soon().until(() -> receiver.messages().getLast().equals(next));
+    assertThat(receiver.messages()).containsOnlyOnce(next);
   }
 
   @Test
@@ -255,7 +265,7 @@ public abstract class DeliveryContractTest {
   @Test
   void shouldCompleteAtOnceWithoutAnyGateway() {
     for (Object word : oneOfEach()) {
-      assertThat(settled(say(word), Duration.ofSeconds(1))).isTrue();
+
       join(say(word));
     }
     join(delivery().committed(List.of(), COMMITTED));
@@ -297,13 +307,15 @@ public abstract class DeliveryContractTest {
     receiver.stall();
     say(new RoomSignal.Typing(ROOM, USER, true));
     say(new RoomSignal.Typing(ROOM, USER, false));
+    soon().until(() -> receiver.caller != null);
 
     inbox().close();
     receiver.goOn();
     List<CompletableFuture<Void>> late = oneOfEach().stream().map(this::say).toList();
 
-    assertThat(late).allSatisfy(stage -> assertThat(settled(stage, BOUND)).isTrue());
-    soon().during(Duration.ofMillis(200)).until(() -> receiver.heard.size() <= 1);
+    awaitCompletion(late);
+    awaitInboxStopped();
+    assertThat(receiver.heard).hasSizeLessThanOrEqualTo(1);
     assertThat(receiver.losses).hasValue(0);
   }
 
@@ -317,7 +329,8 @@ public abstract class DeliveryContractTest {
     delivery().close();
     List<CompletableFuture<Void>> late = oneOfEach().stream().map(this::say).toList();
 
-    assertThat(early).allSatisfy(stage -> assertThat(settled(stage, BOUND)).isTrue());
+    time().advance(BOUND);
+    awaitCompletion(early);
     assertThat(late).allSatisfy(stage -> assertThat(stage).isCompletedExceptionally());
   }
 
@@ -326,8 +339,25 @@ public abstract class DeliveryContractTest {
 
   /** Opens the inbox and subscribes. */
   protected final void open(RoomId... rooms) {
-    join(inbox().open(receiver));
+    CompletableFuture<Void> opened = inbox().open(receiver).toCompletableFuture();
+    time().runUntil(opened::isDone);
+    join(opened);
     join(inbox().subscribe(List.of(rooms)));
+  }
+
+  /** Completes a further change. Its confirmation follows those of all earlier changes. */
+  protected final void applyMarkerChange() {
+    receiver.applied = CompletableFuture.completedFuture(null);
+    join(say(new RoomChange.Deleted(OTHER_ROOM)));
+  }
+
+  /** Asserts that no loss has been detected in the hints that were sent so far. */
+  protected final void assertNoLoss() {
+    applyMarkerChange();
+    // An overdue loss is reported before the second marker.
+    time().advance(Duration.ofSeconds(3));
+    applyMarkerChange();
+    assertThat(receiver.losses).hasValue(0);
   }
 
   protected static List<UserId> users(long first, long last) {
@@ -348,27 +378,19 @@ public abstract class DeliveryContractTest {
           case RecordingReceiver.Heard(var messages, var at) -> delivery().committed(messages, at);
           case RoomSignal signal -> delivery().signal(signal);
           case RoomChange change -> delivery().changed(change);
+          case StateChange change -> delivery().stateChanged(change);
           case Directive directive -> delivery().direct(GATEWAY, directive);
           default -> throw new IllegalArgumentException(word.toString());
         };
     return stage.toCompletableFuture();
   }
 
-  /** Whether a stage ends within a time, one way or the other. */
-  private static boolean settled(CompletableFuture<Void> stage, Duration bound) {
-    try {
-      stage.get(bound.toMillis() + 500, MILLISECONDS);
-      return true;
-    } catch (ExecutionException e) {
-      return true;
-    } catch (TimeoutException e) {
-      return false;
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
+  /** Waits until the stages have completed, normally or exceptionally. */
+  private static void awaitCompletion(List<CompletableFuture<Void>> stages) {
+    soon().until(() -> stages.stream().allMatch(CompletableFuture::isDone));
   }
 
   protected static void join(CompletionStage<Void> stage) {
-    stage.toCompletableFuture().orTimeout(20, SECONDS).join();
+    stage.toCompletableFuture().orTimeout(60, SECONDS).join();
   }
 }

@@ -33,6 +33,9 @@ public final class RecordingReceiver implements DeliveryInbox.Receiver {
   /** What the next call throws. */
   public volatile @Nullable RuntimeException failure;
 
+  /** The thread that made the latest call. */
+  public volatile @Nullable Thread caller;
+
   private volatile CountDownLatch gate = new CountDownLatch(0);
   private final AtomicInteger calls = new AtomicInteger();
 
@@ -65,8 +68,14 @@ public final class RecordingReceiver implements DeliveryInbox.Receiver {
 
   @Override
   public CompletionStage<Void> onChange(RoomChange change) {
+    CompletionStage<Void> result = applied;
     hear(change);
-    return applied;
+    return result;
+  }
+
+  @Override
+  public void onStateChange(StateChange change) {
+    hear(change);
   }
 
   @Override
@@ -100,6 +109,7 @@ public final class RecordingReceiver implements DeliveryInbox.Receiver {
   }
 
   private void enter() {
+    caller = Thread.currentThread();
     if (calls.incrementAndGet() > 1) {
       overlaps.incrementAndGet();
     }

@@ -2,23 +2,15 @@ package io.kodama.delivery;
 
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import org.awaitility.core.ConditionFactory;
 
-/** Short waits that are looked at often. */
+/** Polls for a condition that must become true. */
 public final class Soon {
-
-  private static final Duration LOOK = Duration.ofMillis(10);
 
   private Soon() {}
 
-  /** For what happens within milliseconds on a machine that is not busy. */
+  /** Uses the default poll interval and timeout of the test suite. */
   public static ConditionFactory soon() {
-    return await().pollDelay(Duration.ZERO).pollInterval(LOOK).atMost(Duration.ofSeconds(5));
-  }
-
-  /** For what takes its time. */
-  public static ConditionFactory within(Duration bound) {
-    return soon().atMost(bound);
+    return await();
   }
 }

@@ -11,9 +11,11 @@ import io.kodama.runtime.StartFailure;
 import io.kodama.store.UserStore.User;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("system")
 class DemoChatIT {
 
   @TempDir private Path folder;

@@ -24,17 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentSkipListMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whoever was away and comes back holds what a fresh read shows, whatever others did meanwhile. */
-@Tag("end-to-end")
 @ExtendWith(Deployments.class)
 abstract class ChangesContractTest {
 
-  private static final Duration SOON = Duration.ofSeconds(20);
   private static final long SEED = 7;
   private static final int MESSAGES = 40;
 
@@ -87,9 +84,9 @@ abstract class ChangesContractTest {
     }
     Keeper keeper = new Keeper();
     try (KodamaClient client = connect(team.person(0), keeper)) {
-      await().atMost(SOON).untilAsserted(() -> assertThat(keeper.kept).hasSize(MESSAGES));
+      await().untilAsserted(() -> assertThat(keeper.kept).hasSize(MESSAGES));
       change(team, room, dice, 30); // while it listens
-      await().atMost(SOON).untilAsserted(() -> assertHeld(keeper, reader, room));
+      await().untilAsserted(() -> assertHeld(keeper, reader, room));
       client.change(Change.react(room, 1, "了解")).toCompletableFuture().join();
     }
 
@@ -99,7 +96,6 @@ abstract class ChangesContractTest {
     try (KodamaClient client = connect(team.person(0), keeper)) {
       Timeline timeline = client.timeline(room, () -> {});
       await()
-          .atMost(SOON)
           .untilAsserted(
               () -> {
                 assertHeld(keeper, reader, room);

@@ -1,8 +1,11 @@
 package io.kodama.e2e;
 
 import io.kodama.local.Part;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.net.URI;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -11,8 +14,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * A conversation goes on while parts of the cluster die: nothing acked is lost, nothing appears
  * twice, everybody sees one order. Four people, on both gateways.
  */
-@Tag("end-to-end")
 @ExtendWith(Deployments.class)
+@Tag("system")
+@Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
+@Order(Deployments.SHARED_CLUSTER)
 class ClusterCrashIT {
 
   private static final int A_WHILE = 100;

@@ -7,13 +7,20 @@ import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.PostSearch;
 import io.kodama.client.http.Room;
 import io.kodama.client.http.Session;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** People who come and go, on a cluster with several gateways. */
+@Tag("system")
+@Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
+@Order(Deployments.SHARED_CLUSTER)
 class ClusterPeopleIT extends PeopleContractTest {
 
   private final Deployment.Cluster deployment;
@@ -37,7 +44,7 @@ class ClusterPeopleIT extends PeopleContractTest {
     for (String server : servers) {
       KodamaApi api = KodamaApi.at(URI.create(server)).as(ann.accessToken());
       await(server)
-          .atMost(Duration.ofSeconds(20))
+          .pollInterval(Duration.ofMillis(100))
           .untilAsserted(
               () -> assertThat(api.posts().search(PostSearch.of("公園")).messages()).hasSize(1));
     }

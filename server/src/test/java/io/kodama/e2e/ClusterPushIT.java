@@ -9,6 +9,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.kodama.e2e.Team.Person;
 import io.kodama.local.Part;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,12 +28,15 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nobody goes without a notification because a process died that was about to send it. */
-@Tag("end-to-end")
+@Tag("system")
+@Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
+@Order(Deployments.OWN_CLUSTER)
 class ClusterPushIT {
 
   private static final int PEOPLE = 100;
@@ -105,16 +110,14 @@ class ClusterPushIT {
       for (String room : rooms) {
         team.api(writer).send(room, UUID.randomUUID(), "wake up");
       }
-      await()
-          .atMost(Duration.ofSeconds(20))
-          .until(() -> notified.values().stream().filter(told -> told == seq).count() >= 10);
+      await().until(() -> notified.values().stream().filter(told -> told == seq).count() >= 10);
       Part notifier = cluster.parts().part("api-" + round);
       notifier.kill();
       notifier.start();
     }
 
     await()
-        .atMost(Duration.ofMinutes(1))
+        .atMost(Duration.ofMinutes(2))
         .untilAsserted(
             () ->
                 assertThat(others)

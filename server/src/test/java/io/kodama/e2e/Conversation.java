@@ -34,7 +34,7 @@ final class Conversation implements AutoCloseable {
 
   /** Shorter than people's, because a test waits for it. */
   private static final Backoff RECONNECT =
-      new Backoff(Duration.ofMillis(200), Duration.ofSeconds(2));
+      new Backoff(Duration.ofMillis(100), Duration.ofMillis(500));
 
   /** Who waits for so many acks is silent until some come. */
   private static final int MAX_PENDING = 40;

@@ -21,7 +21,6 @@ interface Deployment extends AutoCloseable {
           "api-key", API_KEY,
           "limits.messages-per-second", "100000",
           "limits.messages-burst", "100000",
-          "presence.lease", "3s",
           "presence.grace", "500ms",
           "ingest.partitions", "8");
 
@@ -36,7 +35,7 @@ interface Deployment extends AutoCloseable {
 
   /** One process, started. */
   static Embedded embedded(Path folder) {
-    KodamaProcess process = KodamaProcess.embedded(folder, ServerProgram.ofThisJvm(), SETTINGS);
+    KodamaProcess process = KodamaProcess.embedded(folder, ServerProgram.underTest(), SETTINGS);
     process.start();
     return new Embedded(process);
   }
@@ -52,12 +51,12 @@ interface Deployment extends AutoCloseable {
     Map<String, String> settings = new HashMap<>(SETTINGS);
     settings.putAll(more);
     return started(
-        LocalCluster.temporary(folder, ServerProgram.ofThisJvm(), rabbitNodes, settings));
+        LocalCluster.temporary(folder, ServerProgram.underTest(), rabbitNodes, settings));
   }
 
   /** One with a spare of everything that can be lost, started. */
   static Cluster highlyAvailable(Path folder) {
-    return started(LocalCluster.highlyAvailable(folder, ServerProgram.ofThisJvm(), SETTINGS));
+    return started(LocalCluster.highlyAvailable(folder, ServerProgram.underTest(), SETTINGS));
   }
 
   private static Cluster started(LocalCluster cluster) {

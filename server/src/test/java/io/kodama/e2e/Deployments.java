@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -18,6 +19,12 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * run, or with the JVM.
  */
 final class Deployments implements ParameterResolver {
+
+  /** The {@link Order} of classes that start a cluster of their own: after all lighter tests. */
+  static final int OWN_CLUSTER = Order.DEFAULT + 1;
+
+  /** The {@link Order} of classes that share a cluster: last, as it runs until the JVM ends. */
+  static final int SHARED_CLUSTER = Order.DEFAULT + 2;
 
   private static final Namespace HERE = Namespace.create(Deployments.class);
 

@@ -1,11 +1,9 @@
 package io.kodama.e2e;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A conversation on one process that is killed and started again, several times. */
-@Tag("end-to-end")
 @ExtendWith(Deployments.class)
 class EmbeddedCrashIT {
 

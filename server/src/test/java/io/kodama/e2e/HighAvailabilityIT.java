@@ -14,6 +14,8 @@ import io.kodama.local.Part;
 import io.kodama.local.PostgresGroup;
 import io.kodama.local.PostgresServer;
 import io.kodama.local.RedisServer;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,11 +33,13 @@ import org.junit.jupiter.api.io.TempDir;
  * With a spare of everything, people go on chatting while a service is lost for good: what was
  * acked is kept, once, in one order.
  */
-@Tag("end-to-end")
+@Tag("system")
+@Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
+@Order(Deployments.OWN_CLUSTER)
 class HighAvailabilityIT {
 
   private static final int A_WHILE = 100;
-  private static final Duration BRIEF = Duration.ofSeconds(10);
+  private static final Duration SQL_TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir private static Path folder;
   private static Deployment.Cluster cluster;
@@ -58,7 +63,7 @@ class HighAvailabilityIT {
     RedisServer lost = cluster.parts().redis();
     try (Conversation conversation = conversation()) {
       lost.kill();
-      await().atMost(Duration.ofSeconds(30)).until(() -> cluster.parts().redis() != lost);
+      await().until(() -> cluster.parts().redis() != lost);
       conversation.goOn(A_WHILE);
       lost.start();
       conversation.goOn(A_WHILE);
@@ -91,7 +96,7 @@ class HighAvailabilityIT {
       conversation.endAndVerify();
     }
     assertThat(postgres.primary()).isNotEqualTo(lost);
-    assertThat(lost.sql("SELECT pg_is_in_recovery()", BRIEF).strip()).isEqualTo("t");
+    assertThat(lost.sql("SELECT pg_is_in_recovery()", SQL_TIMEOUT).strip()).isEqualTo("t");
   }
 
   @Test
@@ -118,7 +123,7 @@ class HighAvailabilityIT {
     PostgresGroup postgres = cluster.parts().postgresGroup();
     postgres.members().stream()
         .filter(member -> member != postgres.primary())
-        .forEach(standby -> standby.sql("SELECT pg_wal_replay_" + what + "()", BRIEF));
+        .forEach(standby -> standby.sql("SELECT pg_wal_replay_" + what + "()", SQL_TIMEOUT));
   }
 
   @Test

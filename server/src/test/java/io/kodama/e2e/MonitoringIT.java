@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -16,6 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -23,8 +26,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * What alarms and dashboards are made of exists, as a real Prometheus beside the cluster sees it.
  */
-@Tag("end-to-end")
 @ExtendWith(Deployments.class)
+@Tag("system")
+@Requires({Program.NGINX, Program.POSTGRESQL, Program.PROMETHEUS, Program.RABBITMQ, Program.REDIS})
+@Order(Deployments.SHARED_CLUSTER)
 class MonitoringIT {
 
   private static final Path DEPLOY = Path.of("..", "deploy");

@@ -34,13 +34,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** How people come and go, on a whole server; each test has people of its own. */
-@Tag("end-to-end")
 @ExtendWith(Deployments.class)
 abstract class PeopleContractTest {
 
   private static final String PASSWORD = "correct horse battery";
 
-  /** A second, and what a busy machine of the tests adds. */
+  private static final Duration EVENTUALLY = ofSeconds(60);
+
+  /** The speed budget for revoking access: one second, plus a margin. */
   private static final Duration AT_ONCE = ofSeconds(5);
 
   private final Deployment deployment;
@@ -91,6 +92,16 @@ abstract class PeopleContractTest {
 
   @Test
   void shouldShutOutWhoIsDeactivatedOnEveryGateway() throws Exception {
+    assertDeactivationRevokesAccess(EVENTUALLY);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldRevokeAccessOfADeactivatedUserWithinSeconds() throws Exception {
+    assertDeactivationRevokesAccess(AT_ONCE);
+  }
+
+  private void assertDeactivationRevokesAccess(Duration limit) throws Exception {
     keepAnAdministrator();
     Session ann = open.register(newName(), PASSWORD, null);
     String id = ann.user().userId();
@@ -106,9 +117,9 @@ abstract class PeopleContractTest {
         .isTrue();
 
     for (RawConnection connection : connections) {
-      assertThat(connection.awaitClose(AT_ONCE)).isEqualTo(4401);
+      assertThat(connection.awaitClose(limit)).isEqualTo(4401);
     }
-    awaitShutOut(ann);
+    awaitShutOut(ann, limit);
     assertThat(refused(() -> open.refresh(ann.refreshToken())).status()).isEqualTo(401);
     assertThat(refused(() -> open.login(ann.user().username(), PASSWORD)).code())
         .isEqualTo("wrong_credentials");
@@ -161,6 +172,16 @@ abstract class PeopleContractTest {
 
   @Test
   void shouldKeepTheHistoryOfWhoIsRemovedWithoutTheirTexts() {
+    assertRemovalErasesTextsAndRevokesAccess(EVENTUALLY);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldRevokeAccessOfARemovedUserWithinSeconds() {
+    assertRemovalErasesTextsAndRevokesAccess(AT_ONCE);
+  }
+
+  private void assertRemovalErasesTextsAndRevokesAccess(Duration limit) {
     keepAnAdministrator();
     Session ann = open.register(newName(), PASSWORD, null);
     Session bob = open.register(newName(), PASSWORD, null);
@@ -175,13 +196,13 @@ abstract class PeopleContractTest {
         .extracting(Message::messageType, Message::content)
         .containsExactlyInAnyOrder(tuple("deleted", "—"), tuple("text", "an answer"));
     assertThat(as(bob).room(room).role()).isEqualTo(Role.OWNER);
-    awaitShutOut(ann);
+    awaitShutOut(ann, limit);
   }
 
   /** Each server hears of it within a second, and each question may reach another. */
-  private void awaitShutOut(Session person) {
+  private void awaitShutOut(Session person, Duration limit) {
     await()
-        .atMost(AT_ONCE)
+        .atMost(limit)
         .ignoreExceptions()
         .until(() -> refused(() -> as(person).me()).status() == 401);
   }

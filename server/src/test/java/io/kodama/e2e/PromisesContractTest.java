@@ -29,16 +29,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What the server promises, without crashes; each test has users and rooms of its own. */
-@Tag("end-to-end")
 @ExtendWith(Deployments.class)
 abstract class PromisesContractTest {
 
-  static final Duration SOON = ofSeconds(15);
+  static final Duration SOON = ofSeconds(60);
 
   private final Deployment deployment;
 
@@ -136,7 +134,6 @@ abstract class PromisesContractTest {
           new ClientFrame.Send(UUID.randomUUID().toString(), room, "last", "text");
       one.send(last);
       await()
-          .atMost(SOON)
           .untilAsserted(
               () ->
                   assertThat(team.history(person, room))
@@ -152,7 +149,7 @@ abstract class PromisesContractTest {
     UUID clientId = UUID.randomUUID();
     team.api(team.person(0)).send(room, clientId, "mine");
     team.api(team.person(1)).send(room, clientId, "mine too");
-    await().atMost(SOON).until(() -> team.history(team.person(0), room).size() == 2);
+    await().until(() -> team.history(team.person(0), room).size() == 2);
   }
 
   // --- 4: no skipped cursor
@@ -334,7 +331,7 @@ abstract class PromisesContractTest {
     for (int i = 0; i < 50; i++) {
       api.send(room, UUID.randomUUID(), "m" + i);
     }
-    await().atMost(SOON).until(() -> team.history(team.person(0), room).size() == 50);
+    await().until(() -> team.history(team.person(0), room).size() == 50);
     Set<String> ids =
         team.history(team.person(0), room).stream()
             .map(Message::messageId)

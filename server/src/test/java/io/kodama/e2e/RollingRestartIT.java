@@ -9,6 +9,8 @@ import io.kodama.client.TokenSupplier;
 import io.kodama.client.frame.Message;
 import io.kodama.e2e.Team.Person;
 import io.kodama.local.Part;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -29,8 +32,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Every gateway and worker of a cluster is stopped in order and started again, one after the other,
  * while people chat through Nginx with the client as it is: they see no error, and hardly a pause.
  */
-@Tag("end-to-end")
 @ExtendWith(Deployments.class)
+@Tag("system")
+@Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
+@Order(Deployments.SHARED_CLUSTER)
 class RollingRestartIT {
 
   private static final int PAIRS = 10;
@@ -73,6 +78,17 @@ class RollingRestartIT {
 
   @Test
   void shouldShowNoErrorToAnybodyWhileGatewaysAndWorkersAreRestarted() throws Exception {
+    chatDuringRollingRestart();
+  }
+
+  @Test
+  @Tag("long")
+  void shouldKeepLatencyLowWhileGatewaysAndWorkersAreRestarted() throws Exception {
+    assertThat(chatDuringRollingRestart()).isLessThan(HARDLY_A_PAUSE);
+  }
+
+  /** Asserts that no client receives an error, and returns the p99 delivery latency. */
+  private Duration chatDuringRollingRestart() throws Exception {
     Team team = Team.of(cluster, 2 * PAIRS);
     List<KodamaClient> clients = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();
@@ -86,7 +102,7 @@ class RollingRestartIT {
       threads.add(Thread.ofVirtual().unstarted(() -> talk(speaker, room, acks)));
     }
     for (KodamaClient client : clients) {
-      client.online().toCompletableFuture().get(20, TimeUnit.SECONDS);
+      client.online().toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
     threads.forEach(Thread::start);
 
@@ -101,7 +117,7 @@ class RollingRestartIT {
       thread.join();
     }
     for (CompletableFuture<Ack> ack : acks) {
-      ack.get(20, TimeUnit.SECONDS);
+      ack.get(60, TimeUnit.SECONDS);
     }
     clients.forEach(KodamaClient::close);
 
@@ -114,7 +130,7 @@ class RollingRestartIT {
         TimeUnit.NANOSECONDS.toMillis(sorted.get(sorted.size() / 2)),
         p99.toMillis(),
         TimeUnit.NANOSECONDS.toMillis(sorted.getLast()));
-    assertThat(p99).isLessThan(HARDLY_A_PAUSE);
+    return p99;
   }
 
   private void talk(KodamaClient speaker, String room, List<CompletableFuture<Ack>> acks) {

@@ -23,18 +23,19 @@ final class Team {
   /** One of them. */
   record Person(String userId, String token) {}
 
-  private final Deployment deployment;
+  private final KodamaApi server;
   private final AdminApi admin;
   final List<Person> people;
 
-  private Team(Deployment deployment, AdminApi admin, List<Person> people) {
-    this.deployment = deployment;
+  private Team(KodamaApi server, AdminApi admin, List<Person> people) {
+    this.server = server;
     this.admin = admin;
     this.people = people;
   }
 
   static Team of(Deployment deployment, int size) {
-    AdminApi admin = KodamaApi.at(deployment.api()).as(Deployment.API_KEY).admin();
+    KodamaApi server = KodamaApi.at(deployment.api());
+    AdminApi admin = server.as(Deployment.API_KEY).admin();
     String prefix = "u" + UUID.randomUUID().toString().substring(0, 8);
     List<String> ids =
         admin
@@ -47,7 +48,7 @@ final class Team {
         admin.createTokens(ids, null).stream()
             .map((UserToken token) -> new Person(token.userId(), token.accessToken()))
             .toList();
-    return new Team(deployment, admin, people);
+    return new Team(server, admin, people);
   }
 
   Person person(int index) {
@@ -66,7 +67,7 @@ final class Team {
   }
 
   KodamaApi api(Person person) {
-    return KodamaApi.at(deployment.api()).as(person.token());
+    return server.as(person.token());
   }
 
   /** Connected and welcomed. */

@@ -17,20 +17,27 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Rooms that are only there to be read, as those who write there notice it. */
 class ArchiveIT {
 
-  private static final Duration SOON = Duration.ofSeconds(5);
+  private static final Duration SOON = Duration.ofSeconds(60);
 
-  private final GatewayFixture fixture = new GatewayFixture();
+  private static GatewayFixture fixture;
+
   private final UserId alice = fixture.user();
   private final RoomId room = fixture.group(List.of(alice));
 
-  @AfterEach
-  void close() {
+  @BeforeAll
+  static void start() {
+    fixture = new GatewayFixture();
+  }
+
+  @AfterAll
+  static void close() {
     fixture.close();
   }
 
@@ -74,10 +81,10 @@ class ArchiveIT {
 
   @Test
   void shouldNoticeByItselfWhenNobodyTells() throws IOException {
-    archive(true);
-    try (RawConnection connection = fixture.connect(alice)) {
+    try (GatewayFixture polling = fixture.polling(GatewayFixture.defaults());
+        RawConnection connection = polling.connect(alice)) {
+      archive(true);
       await()
-          .atMost(Duration.ofSeconds(15))
           .until(
               () -> {
                 connection.send(send(room, "still open?"));

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 class FrameAuthorisationIT {
 
-  private static final Duration SOON = ofSeconds(10);
+  private static final Duration SOON = ofSeconds(60);
 
   /** The columns: owner, admin, member, former member, stranger. */
   private enum Who {
@@ -154,6 +154,7 @@ class FrameAuthorisationIT {
       connection.hello(fixture.signIn(user), "device-1");
 
       fixture.signOut(user);
+      fixture.tick();
 
       assertThat(connection.awaitClose(SOON)).isEqualTo(4401);
     }
@@ -194,8 +195,7 @@ class FrameAuthorisationIT {
         if (example.contains("\"delivered\"")) {
           connection.send(new ClientFrame.Ping());
         }
-        outcomes.add(
-            await().atMost(SOON).until(() -> outcome(connection, before, heard), Objects::nonNull));
+        outcomes.add(await().until(() -> outcome(connection, before, heard), Objects::nonNull));
       }
     }
     return outcomes;

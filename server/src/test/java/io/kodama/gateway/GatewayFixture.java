@@ -6,6 +6,7 @@ import io.kodama.auth.Revocations;
 import io.kodama.auth.SigningKeys;
 import io.kodama.balance.memory.OnlyWorker;
 import io.kodama.client.frame.ClientFrame;
+import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.raw.RawConnection;
 import io.kodama.config.GatewayConfig;
 import io.kodama.config.IngestConfig;
@@ -51,20 +52,24 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 
-/** A gateway that can be connected to, with a worker and a database behind it. */
+/**
+ * A gateway that can be connected to, with a worker and a database behind it. Its timers and store
+ * pollers do not run on their own: see {@link #tick} and {@link #polling}.
+ */
 final class GatewayFixture implements AutoCloseable {
 
   private static final LiveConfig LIVE =
       new LiveConfig(
           100,
-          Rate.perSecond(50, 50),
+          Rate.perDay(50, 50),
           Rate.perSecond(200, 200),
           4 * 1024,
           1_000,
@@ -74,23 +79,31 @@ final class GatewayFixture implements AutoCloseable {
 
   private static final String ID = "gateway-test";
 
-  final PostgresDatabase database = TestPostgres.migrated();
-  final AtomicLong ids = new AtomicLong(1_000);
-  final PostgresUserStore users = new PostgresUserStore(database);
-  final PostgresRoomStore rooms = new PostgresRoomStore(database);
-  final UnsteadyRooms gatewaysRooms = new UnsteadyRooms(rooms);
-  final PostgresMessageStore messages = new PostgresMessageStore(database, ids::incrementAndGet);
+  /** The upper limit for anything that must happen. */
+  static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  /** A timeout or period that no test reaches. */
+  static final Duration NEVER = Duration.ofHours(1);
+
+  private static final Duration OFTEN = Duration.ofMillis(20);
+  private static final Periods MANUAL = new Periods(NEVER, NEVER, NEVER, NEVER, NEVER, NEVER);
+  private static final Periods FAST = new Periods(OFTEN, OFTEN, OFTEN, OFTEN, OFTEN, OFTEN);
+
+  final PostgresDatabase database;
+  final AtomicLong ids;
+  final PostgresUserStore users;
+  final PostgresRoomStore rooms;
+  final UnsteadyRooms gatewaysRooms;
+  final PostgresMessageStore messages;
   final MemoryDelivery bus = new MemoryDelivery(ID);
   final LossyDelivery delivery = new LossyDelivery(bus);
   final MemoryLiveBus live = new MemoryLiveBus(1_000, 256 * 1024, System::nanoTime);
   final MemoryReceipts receipts = new MemoryReceipts(System::nanoTime);
   final Metrics metrics = new Metrics();
-  private final PostgresTokenStore signIns = new PostgresTokenStore(database);
-  private final Revocations revocations =
-      new Revocations(Duration.ofHours(1), InstantSource.system());
-  final Bots bots =
-      new Bots(new PostgresBotStore(database), ids::incrementAndGet, InstantSource.system());
-  final AccessTokens tokens = tokens().with(bots);
+  private final PostgresTokenStore signIns;
+  final Revocations revocations = new Revocations(Duration.ofHours(1), InstantSource.system());
+  final Bots bots;
+  final AccessTokens tokens;
   final Gateway gateway;
   final URI url;
   private final MemoryIngestLog ingest;
@@ -98,24 +111,36 @@ final class GatewayFixture implements AutoCloseable {
   private final Worker worker;
   private final Vertx vertx = Vertx.vertx();
 
-  GatewayFixture() {
-    this(defaults());
-  }
+  private final boolean ownsDatabase;
+  private volatile Duration clockOffset = Duration.ZERO;
 
-  GatewayFixture(GatewayConfig config) {
-    this(config, log -> log);
+  GatewayFixture() {
+    this(null, defaults(), log -> log, MANUAL);
   }
 
   /**
-   * @param front what the gateway has in place of the ingest log; not closed by this
+   * @param parent whose database is used; null for a new database
    */
-  GatewayFixture(GatewayConfig config, UnaryOperator<IngestLog> front) {
+  private GatewayFixture(
+      @Nullable GatewayFixture parent,
+      GatewayConfig config,
+      UnaryOperator<IngestLog> front,
+      Periods periods) {
+    ownsDatabase = parent == null;
+    database = parent == null ? TestPostgres.migrated() : parent.database;
+    ids = parent == null ? new AtomicLong(1_000) : parent.ids;
+    users = new PostgresUserStore(database);
+    rooms = new PostgresRoomStore(database);
+    gatewaysRooms = new UnsteadyRooms(rooms);
+    messages = new PostgresMessageStore(database, ids::incrementAndGet);
+    signIns = new PostgresTokenStore(database);
+    bots = new Bots(new PostgresBotStore(database), ids::incrementAndGet, InstantSource.system());
+    tokens = tokens().with(bots);
     ingest =
-        new MemoryIngestLog(
-            new IngestConfig(4, 20_000, 1 << 24, 500, 1 << 18, Duration.ofSeconds(10)), metrics);
+        new MemoryIngestLog(new IngestConfig(4, 20_000, 1 << 24, 500, 1 << 18, TIMEOUT), metrics);
     presence =
         new MemoryPresence(
-            new PresenceConfig(Duration.ofSeconds(3), Duration.ofMillis(200)),
+            new PresenceConfig(NEVER, Duration.ZERO),
             config.connectionsPerUser(),
             InstantSource.system());
     worker =
@@ -146,8 +171,9 @@ final class GatewayFixture implements AutoCloseable {
             LIVE,
             new Origins(List.of("https://chat.example")),
             "test",
-            InstantSource.system(),
-            metrics);
+            () -> Instant.now().plus(clockOffset),
+            metrics,
+            periods);
     gateway.open().toCompletableFuture().join();
     int port =
         vertx
@@ -161,19 +187,63 @@ final class GatewayFixture implements AutoCloseable {
     url = URI.create("http://127.0.0.1:" + port);
   }
 
+  /** Starts another gateway on the same database. The caller closes it. */
+  GatewayFixture another(GatewayConfig config) {
+    return another(config, log -> log);
+  }
+
+  /**
+   * Starts another gateway on the same database. The caller closes it.
+   *
+   * @param front replaces the gateway's ingest log; the caller closes the replacement
+   */
+  GatewayFixture another(GatewayConfig config, UnaryOperator<IngestLog> front) {
+    return new GatewayFixture(this, config, front, MANUAL);
+  }
+
+  /** Starts another gateway whose timers and pollers run every few milliseconds. */
+  GatewayFixture polling(GatewayConfig config) {
+    return new GatewayFixture(this, config, log -> log, FAST);
+  }
+
+  /** Runs the timers of all connections once, after their event loops have read their sockets. */
+  void tick() {
+    for (LoopShard shard : gateway.shards()) {
+      CompletableFuture<Void> done = new CompletableFuture<>();
+      Runnable tick =
+          () -> {
+            shard.tick();
+            done.complete(null);
+          };
+      // An event loop polls its sockets before it runs a task that it has scheduled with a delay.
+      shard.execute(() -> shard.executeAfter(Duration.ofNanos(1), tick));
+      await(done);
+    }
+  }
+
+  /** Runs {@link #tick} while the gateway's clock is ahead by the given time. */
+  void tickAfter(Duration time) {
+    clockOffset = time;
+    try {
+      tick();
+    } finally {
+      clockOffset = Duration.ZERO;
+    }
+  }
+
   static GatewayConfig defaults() {
-    return config(Duration.ofSeconds(10), Duration.ofSeconds(25), Rate.perSecond(10_000, 10_000));
+    return config(Rate.perSecond(10_000, 10_000));
   }
 
-  static GatewayConfig config(Duration helloTimeout, Duration heartbeat, Rate messages) {
-    return config(helloTimeout, heartbeat, messages, Duration.ofSeconds(10));
+  static GatewayConfig config(Rate messages) {
+    return config(NEVER, messages, NEVER);
   }
 
-  static GatewayConfig config(
-      Duration helloTimeout, Duration heartbeat, Rate messages, Duration maxQueueDelay) {
+  /** The heartbeat interval equals one manual {@link #tick}. */
+  static GatewayConfig config(Duration helloTimeout, Rate messages, Duration maxQueueDelay) {
     return new GatewayConfig(
         helloTimeout,
-        heartbeat,
+        NEVER,
         64 * 1024,
         256 * 1024,
         3,
@@ -182,7 +252,7 @@ final class GatewayFixture implements AutoCloseable {
         100,
         maxQueueDelay,
         50,
-        Duration.ofSeconds(5));
+        TIMEOUT);
   }
 
   UserId user() {
@@ -245,7 +315,7 @@ final class GatewayFixture implements AutoCloseable {
   }
 
   private static void await(CompletionStage<Void> told) {
-    told.toCompletableFuture().orTimeout(5, TimeUnit.SECONDS).join();
+    told.toCompletableFuture().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   String token(UserId user) {
@@ -287,13 +357,13 @@ final class GatewayFixture implements AutoCloseable {
     signIns
         .signIns(user, Instant.now())
         .forEach(one -> signIns.revokeSignIn(user, one.id(), Instant.now()));
+    revocations.refresh();
   }
 
   /** A token whose sign-in has ended, and every server knows. */
   String revokedToken(UserId user) {
     String token = signIn(user);
     signOut(user);
-    Awaitility.await().until(() -> tokens.verify(token) instanceof AccessTokens.Verified.Invalid);
     return token;
   }
 
@@ -304,7 +374,8 @@ final class GatewayFixture implements AutoCloseable {
   /** Connected and welcomed. */
   RawConnection connect(UserId user, String device) throws IOException {
     RawConnection connection = open();
-    connection.hello(token(user), device);
+    connection.send(new ClientFrame.Hello(token(user), device, true));
+    connection.await(ServerFrame.Welcome.class, TIMEOUT);
     return connection;
   }
 
@@ -326,6 +397,8 @@ final class GatewayFixture implements AutoCloseable {
     bus.close();
     vertx.close().toCompletionStage().toCompletableFuture().join();
     metrics.close();
-    database.close();
+    if (ownsDatabase) {
+      database.close();
+    }
   }
 }

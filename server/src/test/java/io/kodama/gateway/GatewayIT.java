@@ -1,6 +1,7 @@
 package io.kodama.gateway;
 
 import static io.kodama.gateway.GatewayFixture.send;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -34,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a client can see of the gateway, frame by frame. */
 class GatewayIT {
 
-  private static final Duration SOON = ofSeconds(5);
+  private static final Duration SOON = ofSeconds(60);
 
   private static GatewayFixture fixture;
 
@@ -209,17 +210,15 @@ class GatewayIT {
   void shouldFindALostHintThatNothingFollows() throws IOException {
     List<UserId> users = fixture.users(2);
     RoomId room = fixture.group(users);
-    try (RawConnection alice = fixture.connect(users.getFirst());
-        RawConnection bob = fixture.connect(users.getLast())) {
-      fixture.delivery.drop(true);
+    try (GatewayFixture polling = fixture.polling(GatewayFixture.defaults());
+        RawConnection alice = polling.connect(users.getFirst());
+        RawConnection bob = polling.connect(users.getLast())) {
+      polling.delivery.drop(true);
       alice.send(send(room, "into the void"));
       alice.await(ServerFrame.Ack.class, SOON);
-      fixture.delivery.drop(false);
 
-      assertThat(bob.await(ServerFrame.Live.class, ofSeconds(10)).message().content())
+      assertThat(bob.await(ServerFrame.Live.class, SOON).message().content())
           .isEqualTo("into the void");
-    } finally {
-      fixture.delivery.drop(false);
     }
   }
 
@@ -283,7 +282,8 @@ class GatewayIT {
   void shouldTakeOutWhoWasRemovedWithoutAWord() throws IOException {
     List<UserId> users = fixture.users(2);
     RoomId room = fixture.group(users);
-    try (RawConnection bob = fixture.connect(users.getLast())) {
+    try (GatewayFixture polling = fixture.polling(GatewayFixture.defaults());
+        RawConnection bob = polling.connect(users.getLast())) {
       fixture.rooms.removeMember(room, users.getLast(), Instant.now());
 
       assertThat(bob.await(ServerFrame.RoomChange.class, SOON).change()).isEqualTo("removed");
@@ -357,8 +357,9 @@ class GatewayIT {
   void shouldCloseAConnectionWhoseTokenEnds() throws IOException {
     UserId alice = fixture.user();
     try (RawConnection connection = fixture.open()) {
-      connection.hello(fixture.token(alice, ofSeconds(2)), "device-1");
-      assertThat(connection.awaitClose(ofSeconds(6))).isEqualTo(4401);
+      connection.hello(fixture.token(alice, ofMinutes(5)), "device-1");
+      fixture.tickAfter(ofMinutes(6));
+      assertThat(connection.awaitClose(SOON)).isEqualTo(4401);
     }
   }
 
@@ -367,10 +368,9 @@ class GatewayIT {
     UserId alice = fixture.user();
     RoomId room = fixture.group(List.of(alice));
     try (RawConnection connection = fixture.open()) {
-      connection.hello(fixture.token(alice, ofSeconds(2)), "device-1");
+      connection.hello(fixture.token(alice, ofMinutes(5)), "device-1");
       connection.hello(fixture.token(alice), "device-1");
-      assertThatThrownBy(() -> connection.awaitClose(ofSeconds(4)))
-          .isInstanceOf(AssertionError.class);
+      fixture.tickAfter(ofMinutes(6));
       connection.send(send(room, "still here"));
       connection.await(ServerFrame.Ack.class, SOON);
     }
@@ -406,7 +406,7 @@ class GatewayIT {
   void shouldLetOneSignInServeSeveralDevices() throws IOException {
     UserId alice = fixture.user();
     String token =
-        fixture.tokens.issue(alice, new DeviceId("signed-in-here"), false, ofSeconds(60));
+        fixture.tokens.issue(alice, new DeviceId("signed-in-here"), false, ofMinutes(10));
     try (RawConnection tab = fixture.open();
         RawConnection otherTab = fixture.open()) {
       assertThat(tab.hello(token, "tab-1").deviceId()).isEqualTo("tab-1");
@@ -618,7 +618,7 @@ class GatewayIT {
         connection.send(new ClientFrame.Sync(room.toString(), 0, 200));
       }
       for (int i = 0; i < 50; i++) {
-        ServerFrame.SyncPage page = connection.await(ServerFrame.SyncPage.class, ofSeconds(20));
+        ServerFrame.SyncPage page = connection.await(ServerFrame.SyncPage.class, SOON);
         assertThat(page.messages().getFirst().seq()).isEqualTo(1);
         assertThat(page.hasMore()).isTrue();
       }
@@ -665,7 +665,7 @@ class GatewayIT {
         }
       }
       assertThat(hasClosedASlowReader()).isTrue();
-      assertThat(bob.awaitClose(ofSeconds(30))).isEqualTo(4429);
+      assertThat(bob.awaitClose(SOON)).isEqualTo(4429);
     }
   }
 
@@ -709,17 +709,18 @@ class GatewayIT {
   @Test
   void shouldHoldNothingOfWhoLeftWhileJoining() throws IOException {
     UserId alice = fixture.user();
+    // The connections of earlier tests are released asynchronously.
+    await().until(() -> fixture.metrics.scrape().contains("kodama_gateway_rooms 0.0"));
     fixture.gatewaysRooms.hold("positionsOf");
     try (RawConnection joining = fixture.open()) {
       joining.send(new ClientFrame.Hello(fixture.token(alice), "device-1", false));
-      await().atMost(SOON).until(() -> fixture.gatewaysRooms.isWaiting("positionsOf"));
+      await().until(() -> fixture.gatewaysRooms.isWaiting("positionsOf"));
       fixture.announcedGroup(List.of(alice));
       assertThat(fixture.metrics.scrape()).contains("kodama_gateway_rooms 1.0");
     } finally {
       fixture.gatewaysRooms.letGo("positionsOf");
     }
     await()
-        .atMost(SOON)
         .untilAsserted(
             () -> assertThat(fixture.metrics.scrape()).contains("kodama_gateway_rooms 0.0"));
   }

@@ -18,18 +18,33 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Timeouts, rates and the end, each with a gateway that is short of patience. */
 class GatewayLimitsIT {
 
-  private static final Duration SOON = ofSeconds(5);
+  private static final Duration SOON = ofSeconds(60);
+
+  private static GatewayFixture shared;
+
+  @BeforeAll
+  static void start() {
+    shared = new GatewayFixture();
+  }
+
+  @AfterAll
+  static void stop() {
+    shared.close();
+  }
 
   @Test
   void shouldCloseWhoSaysNoHello() throws IOException {
     try (GatewayFixture fixture =
-            new GatewayFixture(
-                GatewayFixture.config(ofMillis(500), ofSeconds(25), Rate.perSecond(100, 500)));
+            shared.polling(
+                GatewayFixture.config(
+                    ofMillis(1), Rate.perSecond(100, 500), GatewayFixture.NEVER));
         RawConnection silent = fixture.open()) {
       assertThat(silent.awaitClose(SOON)).isEqualTo(4401);
     }
@@ -37,15 +52,21 @@ class GatewayLimitsIT {
 
   @Test
   void shouldCloseWhoIsSilentAndKeepWhoAnswersPings() throws IOException {
-    try (GatewayFixture fixture =
-            new GatewayFixture(
-                GatewayFixture.config(ofSeconds(5), ofSeconds(1), Rate.perSecond(100, 500)));
-        RawConnection answering = fixture.connect(fixture.user());
+    UserId user = shared.user();
+    try (GatewayFixture fixture = shared.another(GatewayFixture.defaults());
+        RawConnection answering = fixture.connect(user);
         RawConnection silent = fixture.connect(fixture.user())) {
       silent.pauseReading();
-      await()
-          .atMost(ofSeconds(30))
-          .until(() -> fixture.metrics.scrape().contains("kodama_gateway_connections 1.0"));
+      // A paused client may still answer one ping. Three ticks without an answer close it.
+      for (int i = 0; i < 8; i++) {
+        fixture.tick();
+        // The client has answered the tick's ping by the time it receives this later frame.
+        fixture.announcedGroup(List.of(user));
+        answering.await(ServerFrame.RoomChange.class, SOON);
+      }
+      assertThat(answering.isClosed()).isFalse();
+      silent.awaitClose(SOON);
+      await().until(() -> fixture.metrics.scrape().contains("kodama_gateway_connections 1.0"));
       answering.send(new ClientFrame.Ping());
       answering.await(ServerFrame.Pong.class, SOON);
     }
@@ -53,9 +74,7 @@ class GatewayLimitsIT {
 
   @Test
   void shouldHoldBackWhoSendsTooFast() throws IOException {
-    try (GatewayFixture fixture =
-        new GatewayFixture(
-            GatewayFixture.config(ofSeconds(5), ofSeconds(25), Rate.perSecond(1, 5)))) {
+    try (GatewayFixture fixture = shared.another(GatewayFixture.config(Rate.perDay(1, 5)))) {
       UserId alice = fixture.user();
       RoomId room = fixture.group(List.of(alice));
       try (RawConnection connection = fixture.connect(alice)) {
@@ -65,15 +84,15 @@ class GatewayLimitsIT {
         ServerFrame.Refusal refusal = connection.await(ServerFrame.Refusal.class, SOON);
         assertThat(refusal.code()).isEqualTo(ErrorCode.RATE_LIMITED);
         assertThat(refusal.clientId()).isNotNull();
-        assertThat(refusal.retryAfterMs()).isBetween(1L, 1_000L);
+        assertThat(refusal.retryAfterMs())
+            .isBetween(Duration.ofHours(23).toMillis(), Duration.ofDays(1).toMillis());
       }
     }
   }
 
   @Test
   void shouldLetWhoMarksEachMessageAsReadGoOnWriting() throws IOException {
-    try (GatewayFixture fixture =
-        new GatewayFixture(GatewayFixture.config(ofSeconds(5), ofSeconds(25), Rate.perDay(5, 5)))) {
+    try (GatewayFixture fixture = shared.another(GatewayFixture.config(Rate.perDay(5, 5)))) {
       UserId alice = fixture.user();
       RoomId room = fixture.group(List.of(alice));
       try (RawConnection connection = fixture.connect(alice)) {
@@ -91,13 +110,13 @@ class GatewayLimitsIT {
   @Test
   void shouldRefuseSocketsPastTheLimit() throws IOException {
     List<RawConnection> open = new ArrayList<>();
-    try (GatewayFixture fixture = new GatewayFixture()) {
+    try (GatewayFixture fixture = shared.another(GatewayFixture.defaults())) {
       for (int i = 0; i < 50; i++) {
         open.add(fixture.open());
       }
       assertThatThrownBy(fixture::open).isInstanceOf(IOException.class).hasMessageContaining("503");
       open.removeLast().close();
-      await().atMost(SOON).ignoreExceptions().until(() -> open.add(fixture.open()));
+      await().ignoreExceptions().until(() -> open.add(fixture.open()));
     } finally {
       open.forEach(RawConnection::close);
     }
@@ -105,7 +124,7 @@ class GatewayLimitsIT {
 
   @Test
   void shouldAnswerWhatIsInFlightAndSendEverybodyElsewhereWhenItDrains() throws IOException {
-    try (GatewayFixture fixture = new GatewayFixture()) {
+    try (GatewayFixture fixture = shared.another(GatewayFixture.defaults())) {
       UserId alice = fixture.user();
       RoomId room = fixture.group(List.of(alice));
       try (RawConnection connection = fixture.connect(alice)) {
@@ -126,7 +145,7 @@ class GatewayLimitsIT {
 
   @Test
   void shouldHoldNothingOfThoseWhoLeft() throws IOException {
-    try (GatewayFixture fixture = new GatewayFixture()) {
+    try (GatewayFixture fixture = shared.another(GatewayFixture.defaults())) {
       List<UserId> users = fixture.users(10);
       RoomId kept = fixture.group(users);
       List<RawConnection> open = new ArrayList<>();
@@ -143,7 +162,6 @@ class GatewayLimitsIT {
       open.forEach(RawConnection::close);
 
       await()
-          .atMost(SOON)
           .untilAsserted(
               () ->
                   assertThat(fixture.metrics.scrape())
@@ -153,7 +171,7 @@ class GatewayLimitsIT {
 
   @Test
   void shouldCountEachMessageOnce() throws IOException {
-    try (GatewayFixture fixture = new GatewayFixture()) {
+    try (GatewayFixture fixture = shared.another(GatewayFixture.defaults())) {
       UserId alice = fixture.user();
       RoomId room = fixture.group(List.of(alice));
       try (RawConnection connection = fixture.connect(alice)) {

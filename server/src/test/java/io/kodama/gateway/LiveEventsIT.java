@@ -1,8 +1,7 @@
 package io.kodama.gateway;
 
-import static io.kodama.delivery.Soon.soon;
-import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -83,7 +82,7 @@ class LiveEventsIT {
   }
 
   private static void sees(RawConnection connection, String... expected) {
-    soon().untilAsserted(() -> assertThat(seen(connection)).containsExactly(expected));
+    await().untilAsserted(() -> assertThat(seen(connection)).containsExactly(expected));
   }
 
   private static RoomId channel(UserId owner) {
@@ -114,7 +113,7 @@ class LiveEventsIT {
       assertThat(event.has("keep")).isFalse();
       assertThat(event.path("from").asText()).startsWith("gateway-test");
       deaf.send(new ClientFrame.Ping());
-      deaf.await(ServerFrame.Pong.class, ofSeconds(5));
+      deaf.await(ServerFrame.Pong.class, GatewayFixture.TIMEOUT);
       assertThat(seen(deaf)).isEmpty();
     }
   }
@@ -133,9 +132,9 @@ class LiveEventsIT {
         watch(ben, room);
         sees(ben, "price=2", "cursor=3", "watchers=2");
       }
-      soon().until(() -> seen(ben).contains("cursor=null"));
+      await().until(() -> seen(ben).contains("cursor=null"));
       publish(ben, room, "\"name\":\"price\",\"data\":null,\"keep\":\"last\"");
-      soon().until(() -> seen(ben).contains("price=null"));
+      await().until(() -> seen(ben).contains("price=null"));
     }
   }
 
@@ -148,14 +147,14 @@ class LiveEventsIT {
     try (RawConnection owner = fixture.connect(users.get(0));
         RawConnection visitor = fixture.connect(guest)) {
       watch(visitor, secret, open);
-      soon().until(() -> seen(visitor).size() == 2);
+      await().until(() -> seen(visitor).size() == 2);
       assertThat(seen(visitor)).containsExactlyInAnyOrder("not_found ", "watchers=1");
       publish(visitor, open, "\"name\":\"heart\",\"data\":1");
       publish(visitor, secret, "\"name\":\"heart\",\"data\":1");
       publish(visitor, secret, "\"name\":\"watchers\",\"data\":1");
       publish(visitor, secret, "\"name\":\"heart\",\"data\":null");
       publish(visitor, secret, "\"name\":\"heart\"");
-      soon().until(() -> seen(visitor).size() == 7);
+      await().until(() -> seen(visitor).size() == 7);
       assertThat(seen(visitor).subList(2, 7))
           .containsExactlyInAnyOrder(
               "not_allowed heart",
@@ -164,7 +163,7 @@ class LiveEventsIT {
               "bad_request heart",
               "bad_request heart");
       publish(owner, open, "\"name\":\"score\",\"data\":1");
-      soon().until(() -> seen(visitor).contains("score=1"));
+      await().until(() -> seen(visitor).contains("score=1"));
       fixture.rooms.choosePublishers(open, EventsFrom.BACKEND);
       fixture
           .delivery
@@ -172,7 +171,7 @@ class LiveEventsIT {
           .toCompletableFuture()
           .join();
       publish(owner, open, "\"name\":\"score\",\"data\":2");
-      soon().until(() -> seen(owner).contains("not_allowed score"));
+      await().until(() -> seen(owner).contains("not_allowed score"));
     }
   }
 
@@ -183,11 +182,12 @@ class LiveEventsIT {
     try (RawConnection ann = fixture.connect(users.get(0));
         RawConnection ben = fixture.connect(users.get(1))) {
       watch(ann, room);
+      sees(ann, "watchers=1");
       watch(ben, room);
-      soon().until(() -> seen(ben).size() == 1);
+      await().until(() -> seen(ben).size() == 1);
       fixture.remove(room, users.get(1));
       publish(ann, room, "\"name\":\"heart\",\"data\":1");
-      soon().until(() -> seen(ann).contains("heart=1"));
+      await().until(() -> seen(ann).contains("heart=1"));
       publish(ben, room, "\"name\":\"heart\",\"data\":2");
       sees(ben, "watchers=2", "not_found heart");
     }
@@ -217,17 +217,16 @@ class LiveEventsIT {
       sees(bot, "watchers=1", "step=1");
 
       fixture.bots.change(user, bot(Right.READ), Actor.OPERATOR);
-      soon()
-          .until(
-              () -> {
-                publish(bot, room, "\"name\":\"step\",\"data\":2");
-                return seen(bot).contains("not_allowed step");
-              });
+      fixture.revocations.refresh();
+      publish(bot, room, "\"name\":\"step\",\"data\":2");
+      await().until(() -> seen(bot).contains("not_allowed step"));
       bot.send(GatewayFixture.send(room, "done"));
-      soon().until(() -> seen(bot).contains("bad_request "));
+      await().until(() -> seen(bot).contains("bad_request "));
 
       fixture.bots.change(user, bot(Right.WRITE), Actor.OPERATOR);
-      soon().until(bot::isClosed);
+      fixture.revocations.refresh();
+      fixture.tick();
+      await().until(bot::isClosed);
     }
   }
 
@@ -240,8 +239,8 @@ class LiveEventsIT {
       for (int i = 0; i < 200; i++) {
         publish(ann, room, "\"name\":\"n\",\"data\":" + i);
       }
-      soon().until(() -> seen(ann).contains("rate_limited n"));
-      soon().until(() -> seen(ann).size() == 201);
+      await().until(() -> seen(ann).contains("rate_limited n"));
+      await().until(() -> seen(ann).size() == 201);
       assertThat(seen(ann)).containsSubsequence("n=0", "n=1", "n=48", "n=49");
     }
   }
@@ -259,8 +258,9 @@ class LiveEventsIT {
     try (RawConnection slow = fixture.connect(user);
         RawConnection quick = fixture.connect(user, "device-2")) {
       watch(quick, room);
+      sees(quick, "watchers=1");
       watch(slow, room);
-      soon().until(() -> seen(slow).size() == 1);
+      await().until(() -> seen(slow).size() == 1);
       slow.pauseReading();
       int last = 2_000;
       fixture.live.publish(
@@ -276,9 +276,9 @@ class LiveEventsIT {
                           null,
                           Instant.now()))
               .toList());
-      soon().until(() -> hasPrice(quick, last));
+      await().until(() -> hasPrice(quick, last));
       slow.resumeReading();
-      soon().until(() -> hasPrice(slow, last));
+      await().until(() -> hasPrice(slow, last));
       assertThat(seen(slow)).hasSizeLessThan(last / 4);
       assertThat(slow.isClosed()).isFalse();
     }

@@ -4,6 +4,7 @@ import io.kodama.delivery.Delivery;
 import io.kodama.delivery.Directive;
 import io.kodama.delivery.RoomChange;
 import io.kodama.delivery.RoomSignal;
+import io.kodama.delivery.StateChange;
 import io.kodama.message.Message;
 import java.time.Instant;
 import java.util.List;
@@ -39,6 +40,11 @@ final class LossyDelivery implements Delivery {
   @Override
   public CompletionStage<Void> changed(RoomChange change) {
     return real.changed(change);
+  }
+
+  @Override
+  public CompletionStage<Void> stateChanged(StateChange change) {
+    return real.stateChanged(change);
   }
 
   @Override

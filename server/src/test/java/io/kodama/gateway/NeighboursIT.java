@@ -21,12 +21,14 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever one client does, two others go on talking and do not notice. */
+@Tag("system")
 class NeighboursIT {
 
-  private static final Duration SOON = Duration.ofSeconds(20);
+  private static final Duration SOON = Duration.ofSeconds(60);
 
   /** What a machine with other work on it needs now and then; whoever is held up waits longer. */
   private static final Duration UNNOTICED = Duration.ofSeconds(3);
@@ -78,6 +80,17 @@ class NeighboursIT {
 
   @Test
   void shouldNotNoticeWhoAsksForAMillionSubscriptions() throws Exception {
+    requestAMillionSubscriptions();
+  }
+
+  @Test
+  @Tag("long")
+  void shouldKeepLatencyLowDuringAMillionSubscriptionRequests() throws Exception {
+    assertThat(requestAMillionSubscriptions()).isLessThan(UNNOTICED);
+  }
+
+  /** Returns the highest latency that other users saw. */
+  private static Duration requestAMillionSubscriptions() throws Exception {
     UserId greedy = fixture.user();
     try (RawConnection connection = fixture.connect(greedy)) {
       Duration slowest =
@@ -89,12 +102,12 @@ class NeighboursIT {
                 connection.send(new ClientFrame.Ping());
                 connection.await(ServerFrame.Pong.class, SOON);
               });
-      assertThat(slowest).isLessThan(UNNOTICED);
       connection.send(watch(0, 101));
       connection.await(
           frame ->
               frame instanceof ServerFrame.Refusal refusal && refusal.code() != ErrorCode.INTERNAL,
           SOON);
+      return slowest;
     }
   }
 
@@ -105,6 +118,17 @@ class NeighboursIT {
 
   @Test
   void shouldNotNoticeAUserInFiftyThousandRooms() throws Exception {
+    connectAUserInFiftyThousandRooms();
+  }
+
+  @Test
+  @Tag("long")
+  void shouldKeepLatencyLowWhileAUserInFiftyThousandRoomsConnects() throws Exception {
+    assertThat(connectAUserInFiftyThousandRooms()).isLessThan(UNNOTICED);
+  }
+
+  /** Returns the highest latency that other users saw. */
+  private static Duration connectAUserInFiftyThousandRooms() throws Exception {
     UserId busy = fixture.user();
     RoomId last = null;
     for (int i = 0; i < 50; i++) {
@@ -125,22 +149,30 @@ class NeighboursIT {
     }
     RoomId room = java.util.Objects.requireNonNull(last);
 
-    Duration slowest =
-        slowestDuring(
-            () -> {
-              for (int i = 0; i < 3; i++) {
-                try (RawConnection connection = fixture.connect(busy)) {
-                  connection.send(send(room, "in the last of them"));
-                  connection.await(ServerFrame.Live.class, SOON);
-                }
-              }
-            });
-
-    assertThat(slowest).isLessThan(UNNOTICED);
+    return slowestDuring(
+        () -> {
+          for (int i = 0; i < 3; i++) {
+            try (RawConnection connection = fixture.connect(busy)) {
+              connection.send(send(room, "in the last of them"));
+              connection.await(ServerFrame.Live.class, SOON);
+            }
+          }
+        });
   }
 
   @Test
   void shouldNotNoticeWhoReadsSlowlyOrNever() throws Exception {
+    floodSlowReaders();
+  }
+
+  @Test
+  @Tag("long")
+  void shouldKeepLatencyLowBesideSlowReaders() throws Exception {
+    assertThat(floodSlowReaders()).isLessThan(UNNOTICED);
+  }
+
+  /** Returns the highest latency that other users saw. */
+  private static Duration floodSlowReaders() throws Exception {
     List<UserId> crowd = fixture.users(3);
     RoomId loud = fixture.group(crowd);
     try (RawConnection speaker = fixture.connect(crowd.getFirst());
@@ -153,8 +185,6 @@ class NeighboursIT {
                 for (int i = 0; i < 60; i++) {
                   if (i % 4 == 0) {
                     slow.pauseReading();
-                  } else if (i % 4 == 2) {
-                    slow.resumeReading();
                   }
                   for (int j = 0; j < 20; j++) {
                     speaker.send(send(loud, "x".repeat(4_000)));
@@ -162,12 +192,22 @@ class NeighboursIT {
                   for (int j = 0; j < 20; j++) {
                     speaker.await(ServerFrame.Live.class, SOON);
                   }
+                  if (i % 4 == 1) {
+                    slow.resumeReading();
+                  }
+                  if (i % 4 != 0) { // The slow reader is never more than two rounds behind.
+                    long sent = 20L * (i + 1);
+                    slow.await(
+                        frame ->
+                            frame instanceof ServerFrame.Live live && live.message().seq() == sent,
+                        SOON);
+                  }
                 }
               });
 
-      assertThat(slowest).isLessThan(UNNOTICED);
       assertThat(never.awaitClose(SOON)).isIn(4429, RawConnection.ABNORMAL);
       assertThat(slow.isClosed()).isFalse();
+      return slowest;
     }
   }
 }

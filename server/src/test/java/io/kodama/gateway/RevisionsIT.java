@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.raw.RawConnection;
 import io.kodama.delivery.RoomSignal;
+import io.kodama.delivery.StateChange;
 import io.kodama.message.Draft;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Test;
 /** That connections hear of changes of messages, if they asked to. */
 class RevisionsIT {
 
-  private static final Duration SOON = Duration.ofSeconds(10);
+  private static final Duration SOON = Duration.ofSeconds(60);
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private static final GatewayFixture FIXTURE = new GatewayFixture();
@@ -56,10 +57,14 @@ class RevisionsIT {
   }
 
   private static RawConnection listen(UserId user) throws IOException {
-    RawConnection connection = FIXTURE.open();
+    return listen(FIXTURE, user);
+  }
+
+  private static RawConnection listen(GatewayFixture fixture, UserId user) throws IOException {
+    RawConnection connection = fixture.open();
     connection.sendText(
         "{\"type\":\"hello\",\"token\":\"%s\",\"device_id\":\"d\",\"batch\":true,\"changes\":true}"
-            .formatted(FIXTURE.token(user)));
+            .formatted(fixture.token(user)));
     connection.await(ServerFrame.Welcome.class, SOON);
     return connection;
   }
@@ -112,7 +117,7 @@ class RevisionsIT {
   }
 
   private static JsonNode awaitFrame(RawConnection connection, String type, int number) {
-    await().atMost(SOON).until(() -> frames(connection, type).size() >= number);
+    await().until(() -> frames(connection, type).size() >= number);
     return frames(connection, type).get(number - 1);
   }
 
@@ -154,7 +159,6 @@ class RevisionsIT {
       }
 
       await()
-          .atMost(SOON)
           .untilAsserted(
               () ->
                   assertThat(frames(first, "changes"))
@@ -165,7 +169,7 @@ class RevisionsIT {
                                   .isEqualTo(answers)));
       assertThat(frames(first, "changes").getLast().at("/messages/0/seq").longValue()).isEqualTo(1);
       assertThat(frames(first, "changes")).hasSizeLessThan(answers / 2);
-      await().atMost(SOON).until(() -> frames(old, "message").size() == answers + 1);
+      await().until(() -> frames(old, "message").size() == answers + 1);
       assertThat(frames(old, "changes")).isEmpty();
     }
   }
@@ -193,8 +197,48 @@ class RevisionsIT {
   }
 
   @Test
+  void shouldSendStateFramesOnlyToTheUsersConnectionsThatRequestedThem() throws IOException {
+    try (RawConnection own = withState(bob);
+        RawConnection other = withState(ann);
+        RawConnection old = listen(bob)) {
+      FIXTURE.delivery.stateChanged(new StateChange(bob, StateChange.Topic.THREADS, room));
+      FIXTURE.delivery.signal(new RoomSignal.ReadMoved(room, bob, 1));
+
+      assertThat(awaitFrame(own, "welcome", 1).get("features")).hasToString("[\"state\"]");
+      assertThat(awaitFrame(old, "welcome", 1).has("features")).isFalse();
+      assertThat(awaitFrame(own, "state", 1))
+          .hasToString("{\"type\":\"state\",\"changed\":\"threads\",\"room_id\":\"" + room + "\"}");
+      for (RawConnection connection : List.of(other, old)) {
+        awaitFrame(connection, "read", 1);
+        assertThat(frames(connection, "state")).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void shouldHaveClientsFetchAllStateAfterAPossibleLoss() throws IOException {
+    try (RawConnection own = withState(bob)) {
+      FIXTURE.bus.stateChanged(null); // a hint that the gateway fails to process counts as lost
+
+      assertThat(awaitFrame(own, "state", 1).get("changed").textValue()).isEqualTo("all");
+    }
+  }
+
+  private static RawConnection withState(UserId user) throws IOException {
+    RawConnection connection = FIXTURE.open();
+    connection.sendText(
+        """
+        {"type":"hello","token":"%s","device_id":"s","features":["unknown","state"]}\
+        """
+            .formatted(FIXTURE.token(user)));
+    connection.await(ServerFrame.Welcome.class, SOON);
+    return connection;
+  }
+
+  @Test
   void shouldMakeUpForASignalThatWasLost() throws IOException {
-    try (RawConnection connection = listen(ann)) {
+    try (GatewayFixture polling = FIXTURE.polling(GatewayFixture.defaults());
+        RawConnection connection = listen(polling, ann)) {
       say(connection, "one");
       change(1, ann, new Change.Edit("eins", null));
 
@@ -219,9 +263,7 @@ class RevisionsIT {
       changes.add(wanted(1, bob, new Change.Edit("eins", null)));
       FIXTURE.delivery.signal(new RoomSignal.Changed(room, change(changes)));
 
-      await()
-          .atMost(SOON)
-          .until(() -> frames(connection, "changes").toString().contains("\"eins\""));
+      await().until(() -> frames(connection, "changes").toString().contains("\"eins\""));
       assertThat(frames(connection, "changes")).hasSizeGreaterThan(1);
       assertThat(
               frames(connection, "changes").stream()
@@ -301,7 +343,6 @@ class RevisionsIT {
         changeAndTell(i, bob, new Change.Edit("x" + i, null));
       }
       await()
-          .atMost(SOON)
           .until(
               () ->
                   frames(connection, "changes").stream()

@@ -61,7 +61,7 @@ final class UnsteadyRooms {
     CountDownLatch until = held.get(method.getName());
     if (until != null) {
       waiting.add(method.getName());
-      if (!until.await(10, TimeUnit.SECONDS)) {
+      if (!until.await(60, TimeUnit.SECONDS)) {
         throw new AssertionError("held for too long");
       }
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 class WebSocketEntranceIT extends EntranceContractTest {
 
-  private static final Duration SOON = Duration.ofSeconds(10);
+  private static final Duration SOON = Duration.ofSeconds(60);
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -52,10 +52,9 @@ class WebSocketEntranceIT extends EntranceContractTest {
 
   @Override
   protected Entrance open(Rate messages, UnaryOperator<IngestLog> front) {
-    Duration heartbeat = Duration.ofSeconds(25);
+
     return new WebSocket(
-        new GatewayFixture(
-            GatewayFixture.config(SOON, heartbeat, messages, MAX_QUEUE_DELAY), front));
+        shared.another(GatewayFixture.config(SOON, messages, MAX_QUEUE_DELAY), front));
   }
 
   /** The store is asked about everybody who is named; what is sent behind waits for the answer. */

@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -49,14 +50,15 @@ class HttpFrontIT {
           Optional.empty(),
           "/chat",
           10,
-          Rate.perMinute(1, 3),
-          Duration.ofSeconds(10));
+          Rate.perDay(1, 3),
+          Duration.ofMinutes(10));
   private static final Handler<HttpServerRequest> GATEWAY = request -> request.response().end("ws");
   private static final Handler<HttpServerRequest> API = request -> request.response().end("api");
 
   private final Vertx vertx = Vertx.vertx();
   private final Metrics metrics = new Metrics();
   private final HttpClient client = HttpClient.newHttpClient();
+  private final CountDownLatch stopDelay = new CountDownLatch(1);
   private final HttpFront front =
       new HttpFront(
           vertx,
@@ -66,10 +68,11 @@ class HttpFrontIT {
           metrics,
           new HttpFront.Handlers(GATEWAY, API),
           new MemoryRateLimiter(System::nanoTime),
-          Duration.ofSeconds(2));
+          stopDelay::await);
 
   @AfterEach
   void close() {
+    stopDelay.countDown();
     client.close();
     vertx.close().toCompletionStage().toCompletableFuture().join();
     metrics.close();
@@ -169,6 +172,7 @@ class HttpFrontIT {
 
     assertThat(answer.headers().firstValue("Connection")).hasValue("close");
     assertThat(stopping).isNotDone();
+    stopDelay.countDown();
     stopping.join();
     assertThatThrownBy(() -> post("/api")).isInstanceOf(ConnectException.class);
   }

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** What every ingest log keeps. */
@@ -21,10 +23,12 @@ public abstract class IngestContractTest {
 
   protected static final int PARTITIONS = 2;
   protected static final int WINDOW = 1000;
-  protected static final IngestConfig CONFIG =
-      new IngestConfig(PARTITIONS, WINDOW, 1 << 20, 100, 64 * 1024, Duration.ofSeconds(2));
+  protected static final IngestConfig CONFIG = config(Duration.ofMinutes(4));
   protected static final RoomId ROOM = Drafts.roomOf(0, PARTITIONS);
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  /** A receipt timeout for tests that expect it to expire. */
+  private static final Duration SHORT_TIMEOUT = Duration.ofMillis(200);
 
   /** The log under test, the same at each call within one test. */
   protected abstract IngestLog log();
@@ -33,6 +37,13 @@ public abstract class IngestContractTest {
 
   /** From now on no append becomes durable, until the test ends. */
   protected abstract void stall() throws Exception;
+
+  /** Replaces the log, which is still empty, with one that has this configuration. */
+  protected abstract void reopen(IngestConfig config);
+
+  private static IngestConfig config(Duration receiptTimeout) {
+    return new IngestConfig(PARTITIONS, WINDOW, 1 << 20, 100, 64 * 1024, receiptTimeout);
+  }
 
   @Test
   void shouldKeepTheOrderOfOneRoom() throws Exception {
@@ -47,23 +58,29 @@ public abstract class IngestContractTest {
 
   @Test
   void shouldGiveAPartitionToOneReaderAtATime() throws Exception {
-    List<Draft> sent = drafts(ROOM, 0, 50);
-    append(sent);
+    List<Draft> sent = drafts(ROOM, 0, 51);
+    append(sent.subList(0, 50));
+    AtomicBoolean opened = new AtomicBoolean();
     List<Draft> second = new CopyOnWriteArrayList<>();
     Thread waiting;
     try (PartitionReader first = source().open(0)) {
-      takeAll(first, sent.size());
+      takeAll(first, 50);
       waiting =
           Thread.ofVirtual()
               .start(
                   () -> {
                     try (PartitionReader reader = source().open(0)) {
+                      opened.set(true);
                       second.addAll(takeAndSettle(reader, sent.size()));
                     } catch (InterruptedException e) {
                       Thread.currentThread().interrupt();
                     }
                   });
-      await().during(Duration.ofMillis(300)).until(second::isEmpty);
+      // Depending on the adapter, a standby reader blocks in open() or in take().
+      await().until(() -> opened.get() || waiting.getState() == Thread.State.WAITING);
+      append(sent.subList(50, 51));
+      assertThat(takeAll(first, 1)).containsExactly(sent.getLast());
+      assertThat(second).isEmpty();
     }
     assertThat(waiting.join(PATIENCE)).isTrue();
     assertThat(second).isEqualTo(sent);
@@ -95,9 +112,7 @@ public abstract class IngestContractTest {
     try (PartitionReader reader = source().open(0)) {
       takeAndSettle(reader, 10);
     }
-    try (PartitionReader reader = source().open(0)) {
-      assertThat(reader.take(10, Duration.ofMillis(300)).drafts()).isEmpty();
-    }
+    assertNothingLeft();
   }
 
   @Test
@@ -126,6 +141,7 @@ public abstract class IngestContractTest {
     stall();
     var receipts = append(drafts(ROOM, 0, WINDOW + 50));
 
+    assertThat(receipts.subList(0, WINDOW)).noneMatch(CompletableFuture::isDone);
     List<Receipt> refused = new ArrayList<>();
     receipts.subList(WINDOW, WINDOW + 50).stream().map(r -> r.getNow(null)).forEach(refused::add);
     assertThat(refused)
@@ -140,19 +156,25 @@ public abstract class IngestContractTest {
 
   @Test
   void shouldAnswerBusyAtOnceWhileWhatWaitsIsOld() throws Exception {
+    reopen(config(SHORT_TIMEOUT));
     stall();
     append(drafts(ROOM, 0, 1));
 
+    AtomicInteger appended = new AtomicInteger(1);
     await()
-        .atMost(PATIENCE)
-        .until(() -> append(drafts(ROOM, 1, 2)).getFirst().getNow(null) instanceof Receipt.Busy);
+        .until(
+            () -> {
+              appended.incrementAndGet();
+              return append(drafts(ROOM, 1, 2)).getFirst().getNow(null) instanceof Receipt.Busy;
+            });
+    assertThat(appended).as("the window is not full").hasValueLessThan(WINDOW);
   }
 
   @Test
   void shouldAnswerBusyWhenNoReceiptComesInTime() throws Exception {
+    reopen(config(SHORT_TIMEOUT));
     stall();
     var receipts = append(drafts(ROOM, 0, 10));
-    assertThat(receipts.getFirst()).isNotDone();
 
     assertThat(receipts)
         .allSatisfy(receipt -> assertThat(join(receipt)).isInstanceOf(Receipt.Busy.class));
@@ -160,6 +182,7 @@ public abstract class IngestContractTest {
 
   @Test
   void shouldCompleteEveryReceiptWhenClosed() throws Exception {
+    reopen(config(SHORT_TIMEOUT));
     stall();
     var receipts = append(drafts(ROOM, 0, 200));
 
@@ -168,6 +191,15 @@ public abstract class IngestContractTest {
     assertThat(receipts).allSatisfy(receipt -> assertThat(receipt).isCompleted());
     assertThat(append(drafts(ROOM, 200, 201)).getFirst().getNow(null))
         .isInstanceOf(Receipt.Busy.class);
+  }
+
+  /** Appends a marker to partition 0 and asserts that a new reader receives nothing before it. */
+  protected final void assertNothingLeft() throws InterruptedException {
+    List<Draft> marker = drafts(ROOM, 9_999, 10_000);
+    append(marker);
+    try (PartitionReader reader = source().open(0)) {
+      assertThat(takeAndSettle(reader, 1)).isEqualTo(marker);
+    }
   }
 
   protected final List<CompletableFuture<Receipt>> append(List<Draft> drafts) {

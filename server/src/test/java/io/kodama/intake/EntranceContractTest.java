@@ -328,7 +328,7 @@ public abstract class EntranceContractTest {
       assertThat(answer.kind()).isEqualTo(Kind.BUSY);
       assertThat(answer.retryAfter()).isPositive();
 
-      Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> hasty.waiting() == 0);
+      Awaitility.await().until(() -> hasty.waiting() == 0);
       for (int i = 0; i < 10; i++) {
         assertThat(entrance.send(Sent.to(room, "now")).kind()).isEqualTo(Kind.ACCEPTED);
       }

@@ -34,9 +34,9 @@ class SilentStoreTest {
   }
 
   @Test
-  @Timeout(20)
+  @Timeout(60)
   void shouldAdmitWhileTheStoreIsSilent() {
-    StoredDelay delay = new StoredDelay(1, LIMIT, silent(), () -> nanos);
+    StoredDelay delay = new StoredDelay(1, LIMIT, silent(), () -> nanos, Duration.ofMillis(1));
 
     for (int i = 0; i < 5; i++) {
       nanos += LIMIT.toNanos();

@@ -28,7 +28,8 @@ class StoredDelayTest {
   private boolean isAway;
   private final Deque<MessageKey> queue = new ArrayDeque<>();
   private final Set<MessageKey> stored = new HashSet<>();
-  private final StoredDelay delay = new StoredDelay(1, LIMIT, store(), () -> nanos);
+  private final StoredDelay delay =
+      new StoredDelay(1, LIMIT, store(), () -> nanos, Duration.ofSeconds(60));
 
   /** A store of which only {@link MessageStore#stored} is asked. */
   private MessageStore store() {

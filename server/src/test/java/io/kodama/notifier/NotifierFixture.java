@@ -1,5 +1,6 @@
 package io.kodama.notifier;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.config.PresenceConfig;
@@ -15,6 +16,7 @@ import io.kodama.message.UserId;
 import io.kodama.presence.Presence.Session;
 import io.kodama.presence.Presence.Status;
 import io.kodama.presence.memory.MemoryPresence;
+import io.kodama.push.NoticeQueue;
 import io.kodama.push.memory.MemoryNoticeQueue;
 import io.kodama.receipts.memory.MemoryReceipts;
 import io.kodama.store.ChangeStore.Change;
@@ -22,6 +24,7 @@ import io.kodama.store.ChangeStore.Wanted;
 import io.kodama.store.DeviceStore.Payload;
 import io.kodama.store.DeviceStore.Subscription;
 import io.kodama.store.Follower.Purpose;
+import io.kodama.store.NoticeStore.Due;
 import io.kodama.store.RoomStore.NewRoom;
 import io.kodama.store.UserStore.NewUser;
 import io.kodama.store.UserStore.User;
@@ -38,17 +41,25 @@ import io.kodama.telemetry.Metrics;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /** A notifier on a database of its own, with a service that remembers. */
 final class NotifierFixture implements AutoCloseable {
 
   static final DeviceId PHONE = new DeviceId("phone");
+
+  /** How far the manual clock advances between two runs of the notifier. */
+  private static final Duration STEP = Duration.ofMillis(250);
 
   final PostgresDatabase database = TestPostgres.migrated();
   final AtomicLong ids = new AtomicLong(1_000);
@@ -64,12 +75,76 @@ final class NotifierFixture implements AutoCloseable {
   final RecordingService service = new RecordingService();
   private final Duration wait;
   private final Duration pause;
+  private final boolean manual;
+
+  /** Ahead of the database's clock, which sets the time at which a new notification is due. */
+  private final Instant origin =
+      Instant.now().plus(Duration.ofMinutes(30)).truncatedTo(ChronoUnit.MILLIS);
+
+  private final AtomicLong elapsedNanos = new AtomicLong();
   private Notifier notifier;
 
-  NotifierFixture(Duration wait, Duration pause) {
+  private NotifierFixture(Duration wait, Duration pause, boolean manual) {
     this.wait = wait;
     this.pause = pause;
+    this.manual = manual;
     this.notifier = start();
+  }
+
+  /** Returns a fixture whose clock and notifier run only in {@link #run} and {@link #runUntil}. */
+  static NotifierFixture manual(Duration wait, Duration pause) {
+    return new NotifierFixture(wait, pause, true);
+  }
+
+  /** Returns a fixture whose notifier runs on its own threads with the system clock. */
+  static NotifierFixture started(Duration wait, Duration pause) {
+    return new NotifierFixture(wait, pause, false);
+  }
+
+  Instant now() {
+    return manual ? origin.plusNanos(elapsedNanos.get()) : Instant.now();
+  }
+
+  private long nanoTime() {
+    return manual ? elapsedNanos.get() : System.nanoTime();
+  }
+
+  /** Advances the clock, then sends every notification that is due. */
+  void run(Duration after) {
+    elapsedNanos.addAndGet(after.toNanos());
+    try {
+      notifier.runOnce();
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  /** Runs the notifier until the condition holds, for at most five minutes of the manual clock. */
+  void runUntil(BooleanSupplier condition) {
+    Instant deadline = now().plus(Duration.ofMinutes(5));
+    while (!condition.getAsBoolean()) {
+      assertThat(now()).as("the condition holds before the deadline").isBefore(deadline);
+      run(STEP);
+    }
+  }
+
+  /** Sends each batch on the thread that enqueues it. */
+  private static final class DirectQueue implements NoticeQueue {
+    private final Map<PushKind, Handler> handlers = new EnumMap<>(PushKind.class);
+
+    @Override
+    public boolean put(PushKind kind, List<Due> notices) throws InterruptedException {
+      Objects.requireNonNull(handlers.get(kind)).send(notices);
+      return true;
+    }
+
+    @Override
+    public void open(PushKind kind, Handler handler) {
+      handlers.put(kind, handler);
+    }
+
+    @Override
+    public void close() {}
   }
 
   private Notifier start() {
@@ -94,12 +169,15 @@ final class NotifierFixture implements AutoCloseable {
                 users,
                 receipts,
                 presence,
-                new MemoryNoticeQueue()),
+                manual ? new DirectQueue() : new MemoryNoticeQueue()),
             List.of(service),
             config,
-            InstantSource.system(),
+            this::now,
+            this::nanoTime,
             metrics);
-    started.start();
+    if (!manual) {
+      started.start();
+    }
     return started;
   }
 
@@ -112,7 +190,8 @@ final class NotifierFixture implements AutoCloseable {
         presence,
         new FirstSeen(wait),
         Duration.ofDays(1),
-        InstantSource.system(),
+        this::now,
+        this::nanoTime,
         metrics);
   }
 
@@ -131,10 +210,7 @@ final class NotifierFixture implements AutoCloseable {
             .createAll(
                 IntStream.range(0, count)
                     .mapToObj(i -> ids.incrementAndGet())
-                    .map(
-                        id ->
-                            new NewUser(
-                                new UserId(id), "user" + id, "User " + id, null, Instant.now()))
+                    .map(id -> new NewUser(new UserId(id), "user" + id, "User " + id, null, now()))
                     .toList())
             .stream()
             .map(User::userId)
@@ -168,15 +244,15 @@ final class NotifierFixture implements AutoCloseable {
         PHONE,
         null,
         new Subscription(PushKind.FCM, "token-" + user, null, null, "en", payload),
-        Instant.now());
+        now());
   }
 
   RoomId room(RoomType type, List<UserId> members) {
     RoomId room = new RoomId(ids.incrementAndGet());
     if (type == RoomType.DIRECT) {
-      rooms.direct(room, members.get(0), members.get(1), Instant.now());
+      rooms.direct(room, members.get(0), members.get(1), now());
     } else {
-      rooms.create(new NewRoom(room, type, "Hanami", members.getFirst(), members, Instant.now()));
+      rooms.create(new NewRoom(room, type, "Hanami", members.getFirst(), members, now()));
     }
     return room;
   }
@@ -186,17 +262,14 @@ final class NotifierFixture implements AutoCloseable {
     messages.append(
         Arrays.stream(contents)
             .map(
-                content ->
-                    new Draft(
-                        room, writer, UUID.randomUUID(), "text", content, Instant.now(), null))
+                content -> new Draft(room, writer, UUID.randomUUID(), "text", content, now(), null))
             .toList());
   }
 
   void say(RoomId room, UserId writer, String content, Placement placement) {
     messages.append(
         List.of(
-            new Draft(
-                room, writer, UUID.randomUUID(), "text", content, Instant.now(), null, placement)));
+            new Draft(room, writer, UUID.randomUUID(), "text", content, now(), null, placement)));
   }
 
   void delete(RoomId room, long seq, UserId writer) {
@@ -208,7 +281,7 @@ final class NotifierFixture implements AutoCloseable {
   }
 
   private void change(RoomId room, long seq, UserId writer, Change change) {
-    Instant now = Instant.now();
+    Instant now = now();
     new PostgresChangeStore(database)
         .apply(List.of(new Wanted(room, seq, writer, change, false, Instant.EPOCH, now)));
   }

@@ -33,17 +33,15 @@ import org.junit.jupiter.api.Test;
 /**
  * Who is notified of what. Devices have half a second to say that they have a message, and two
  * notifications of a room are a second apart. That somebody hears nothing is seen by a message that
- * comes later and is told.
+ * comes later and is told. The tests advance the clock and run the notifier.
  */
 class NotifierIT {
-
-  private static final Duration SOON = Duration.ofSeconds(30);
 
   private static NotifierFixture fixture;
 
   @BeforeAll
   static void open() {
-    fixture = new NotifierFixture(Duration.ofMillis(500), Duration.ofSeconds(1));
+    fixture = NotifierFixture.manual(Duration.ofMillis(500), Duration.ofSeconds(1));
   }
 
   @AfterAll
@@ -57,7 +55,7 @@ class NotifierIT {
 
   /** Waits until somebody was told so often, and returns the last. */
   private static Notification awaitTold(UserId user, int times) {
-    await().atMost(SOON).until(() -> told(user).size() >= times);
+    fixture.runUntil(() -> told(user).size() >= times);
     return told(user).getLast();
   }
 
@@ -91,7 +89,7 @@ class NotifierIT {
   @Test
   void shouldTellAtOnceAndOnceWhoHasNoLiveDevice() {
     // Devices have three seconds, and the pause is over long before.
-    NotifierFixture other = new NotifierFixture(Duration.ofSeconds(3), Duration.ofMillis(100));
+    NotifierFixture other = NotifierFixture.manual(Duration.ofSeconds(3), Duration.ofMillis(100));
     try (other) {
       List<UserId> people = other.people(3);
       UserId live = people.get(1);
@@ -100,12 +98,12 @@ class NotifierIT {
 
       other.say(other.room(RoomType.GROUP, people), people.get(0), "who is there?");
 
-      await().atMost(SOON).until(() -> !other.service.asked.isEmpty());
+      other.runUntil(() -> !other.service.asked.isEmpty());
       assertThat(other.service.asked).extracting(Notification::userId).containsExactly(away);
-      await().atMost(SOON).until(() -> other.service.asked.size() > 1);
+      other.runUntil(() -> other.service.asked.size() > 1);
       // whatever else was decided with it would be sent before this
       other.say(other.room(RoomType.DIRECT, List.of(live, away)), live, "I am");
-      await().atMost(SOON).until(() -> other.service.asked.size() > 2);
+      other.runUntil(() -> other.service.asked.size() > 2);
       assertThat(other.service.asked)
           .extracting(Notification::userId)
           .containsExactly(away, live, away);
@@ -116,14 +114,14 @@ class NotifierIT {
   @Test
   void shouldNotTellOfWhatWasDeletedMeanwhile() {
     // Devices have three seconds to show a message themselves.
-    NotifierFixture other = new NotifierFixture(Duration.ofSeconds(3), Duration.ofMillis(100));
+    NotifierFixture other = NotifierFixture.manual(Duration.ofSeconds(3), Duration.ofMillis(100));
     try (other) {
       List<UserId> people = other.people(2);
       RoomId room = other.room(RoomType.GROUP, people);
       other.say(room, people.get(0), "for all", "a secret");
       other.delete(room, 2, people.get(0));
 
-      await().atMost(SOON).until(() -> !other.service.asked.isEmpty());
+      other.runUntil(() -> !other.service.asked.isEmpty());
       assertThat(other.service.asked.getFirst().body()).endsWith("for all");
       assertThat(other.service.asked.getFirst().count()).isEqualTo(1);
     }
@@ -257,7 +255,7 @@ class NotifierIT {
     fixture.devices.setWishes(people.get(1), new Wishes(Notify.MENTIONS, null));
     fixture.devices.setRoomWishes(room, people.get(2), new RoomWishes(Notify.NONE, null));
     fixture.devices.setRoomWishes(
-        room, people.get(3), new RoomWishes(null, Instant.now().plusSeconds(3600)));
+        room, people.get(3), new RoomWishes(null, fixture.now().plusSeconds(3600)));
 
     fixture.say(room, writer, "hello all");
     awaitTold(people.get(4), 1);
@@ -280,12 +278,27 @@ class NotifierIT {
     assertThat(named(room, people.get(0), "お昼は@" + ann + "さんと、@" + foreign)).containsExactly(ann);
     assertThat(named(room, people.get(0), "＠ＡＬＬ, @" + ann)).containsExactlyInAnyOrder("all", ann);
     assertThat(named(room, people.get(0), "x@" + ann)).isEmpty();
+    assertThat(named(room, people.get(0), "`@all` https://x.test/@" + ann)).isEmpty();
+  }
+
+  @Test
+  void shouldShowMentionsWithDisplayNames() {
+    List<UserId> people = fixture.people(2);
+    UserId named = people.get(1);
+    String displayName = fixture.users.find(named).orElseThrow().displayName();
+    RoomId room = fixture.room(RoomType.DIRECT, people);
+
+    fixture.say(room, people.get(0), "🌲 @%1$s `@%1$s`".formatted(name(named)));
+
+    assertThat(displayName).isNotEqualTo(name(named));
+    assertThat(awaitTold(named, 1).body())
+        .isEqualTo("🌲 @%s `@%s`".formatted(displayName, name(named)));
   }
 
   private static Set<String> named(RoomId room, UserId writer, String text) {
     MessageId id = new MessageId(1);
     Message message =
-        new Message(room, 1, id, writer, UUID.randomUUID(), "text", text, Instant.now());
+        new Message(room, 1, id, writer, UUID.randomUUID(), "text", text, fixture.now());
     Named named = Named.in(List.of(message), new PostgresNoticeStore(fixture.database));
     return named.names().getOrDefault(id, Set.of());
   }
@@ -294,8 +307,8 @@ class NotifierIT {
   void shouldWaitForTheEndOfQuietHours() {
     List<UserId> people = fixture.people(2);
     RoomId room = fixture.room(RoomType.DIRECT, people);
-    Instant now = Instant.now();
-    // To the second: the shortest quiet that the test can wait for.
+    Instant now = fixture.now();
+
     LocalTime end =
         now.plusSeconds(4).truncatedTo(ChronoUnit.SECONDS).atZone(ZoneOffset.UTC).toLocalTime();
     fixture.devices.setWishes(
@@ -305,27 +318,62 @@ class NotifierIT {
     fixture.say(room, people.get(0), "psst");
     awaitTold(people.get(1), 1);
 
-    assertThat(Instant.now()).isAfter(now.plusSeconds(3));
+    assertThat(fixture.now()).isAfter(now.plusSeconds(3));
     assertThat(told(people.get(1))).hasSize(1);
   }
 
   @Test
   void shouldTellWhatWasWrittenWhileNobodyNotified() {
-    List<UserId> people = fixture.people(2);
-    RoomId room = fixture.room(RoomType.DIRECT, people);
-    fixture.stop();
-    try {
-      fixture.say(room, people.get(0), "is anybody there?");
-    } finally {
-      fixture.startAgain();
-    }
+    try (NotifierFixture other =
+        NotifierFixture.started(Duration.ofMillis(1), Duration.ofSeconds(1))) {
+      List<UserId> people = other.people(2);
+      RoomId room = other.room(RoomType.DIRECT, people);
 
-    assertThat(awaitTold(people.get(1), 1).count()).isEqualTo(1);
+      other.stop();
+      other.say(room, people.get(0), "is anybody there?");
+      other.startAgain();
+
+      await().until(() -> !other.service.asked.isEmpty());
+      assertThat(other.service.asked.getFirst().userId()).isEqualTo(people.get(1));
+      assertThat(other.service.asked.getFirst().count()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void shouldDelayNotificationsOnlyForConnectedUsers() {
+    List<UserId> people = fixture.people(3);
+    fixture.leave(List.of(people.get(2)));
+    fixture.say(fixture.room(RoomType.GROUP, people), people.get(0), "hello");
+
+    fixture.run(Duration.ZERO);
+    assertThat(told(people.get(2))).hasSize(1);
+    fixture.run(Duration.ofMillis(499));
+    assertThat(told(people.get(1))).isEmpty();
+    fixture.run(Duration.ofMillis(1));
+    assertThat(told(people.get(1))).hasSize(1);
+  }
+
+  @Test
+  void shouldDecideOncePerRecipientAcrossManyRooms() {
+    try (NotifierFixture other =
+        NotifierFixture.manual(Duration.ofSeconds(5), Duration.ofSeconds(10))) {
+      List<UserId> people = other.people(51);
+      other.leave(people);
+      // More recipients than the decider reads in one page.
+      for (int i = 0; i < 50; i++) {
+        other.say(other.room(RoomType.GROUP, people), people.getFirst(), "hello");
+      }
+
+      other.run(Duration.ZERO);
+
+      assertThat(other.metrics.scrape())
+          .contains("kodama_push_notifications_total{hop=\"decided\",kind=\"fcm\"} 2500.0");
+    }
   }
 
   @Test
   void shouldAskAgainWhenTheServiceSaysLaterAndForgetWhoIsGone() {
-    NotifierFixture other = new NotifierFixture(Duration.ofMillis(100), Duration.ofSeconds(1));
+    NotifierFixture other = NotifierFixture.manual(Duration.ofMillis(100), Duration.ofSeconds(1));
     try (other) {
       List<UserId> people = other.people(2);
       RoomId room = other.room(RoomType.DIRECT, people);
@@ -334,8 +382,8 @@ class NotifierIT {
 
       other.say(room, people.get(0), "hello");
 
-      await().atMost(SOON).until(() -> other.service.asked.size() == 2);
-      await().atMost(SOON).until(() -> other.devices.devices(people.get(1)).isEmpty());
+      other.runUntil(() -> other.service.asked.size() == 2);
+      other.runUntil(() -> other.devices.devices(people.get(1)).isEmpty());
       assertThat(other.metrics.scrape())
           .contains("kodama_push_notifications_total{hop=\"postponed\",kind=\"fcm\"} 1.0")
           .contains("kodama_push_notifications_total{hop=\"gone\",kind=\"fcm\"} 1.0")
@@ -345,24 +393,18 @@ class NotifierIT {
 
   @Test
   void shouldKeepWhoAskedAgainSinceAndWhomAWrongSettingMakesUnknown() {
-    NotifierFixture other = new NotifierFixture(Duration.ofMillis(100), Duration.ofSeconds(1));
+    NotifierFixture other = NotifierFixture.manual(Duration.ofMillis(100), Duration.ofSeconds(1));
     try (other) {
       List<UserId> people = other.people(2);
       RoomId room = other.room(RoomType.DIRECT, people);
-      Instant before = Instant.now().minusSeconds(3600);
+      Instant before = other.now().minusSeconds(3600);
       other.service.answers.add(new PushOutcome.Gone("unregistered", before));
       other.service.answers.add(new PushOutcome.Foreign("bad token", "look at the settings"));
 
       other.say(room, people.get(0), "hello");
 
-      await()
-          .atMost(SOON)
-          .until(
-              () ->
-                  other
-                      .metrics
-                      .scrape()
-                      .contains("_total{hop=\"misconfigured\",kind=\"fcm\"} 1.0"));
+      other.runUntil(
+          () -> other.metrics.scrape().contains("_total{hop=\"misconfigured\",kind=\"fcm\"} 1.0"));
       assertThat(other.service.asked).hasSize(2);
       assertThat(other.devices.devices(people.get(1))).hasSize(1);
     }
@@ -375,12 +417,8 @@ class NotifierIT {
 
     fixture.say(room, people.getFirst(), "everybody");
 
-    await()
-        .atMost(SOON)
-        .until(
-            () ->
-                fixture.service.asked.stream().filter(n -> n.roomId().equals(room)).count()
-                    >= 2_499);
+    fixture.runUntil(
+        () -> fixture.service.asked.stream().filter(n -> n.roomId().equals(room)).count() >= 2_499);
     assertThat(fixture.service.asked.stream().filter(n -> n.roomId().equals(room)))
         .extracting(Notification::userId)
         .doesNotHaveDuplicates()

@@ -14,12 +14,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * How soon people are notified, and how many. Prints what it measures; what it asserts holds on a
  * machine that is busy with other things, too.
  */
+@Tag("long")
 class NotifierSpeedIT {
 
   private static final Duration WAIT = Duration.ofSeconds(5);
@@ -34,7 +36,7 @@ class NotifierSpeedIT {
 
   @Test
   void shouldNotifySoonAfterAMessage() {
-    try (NotifierFixture fixture = new NotifierFixture(WAIT, Duration.ofSeconds(10))) {
+    try (NotifierFixture fixture = NotifierFixture.started(WAIT, Duration.ofSeconds(10))) {
       List<UserId> people = fixture.people(3 * CONVERSATIONS);
       List<UserId> writers = people.subList(0, CONVERSATIONS);
       List<UserId> live = people.subList(CONVERSATIONS, 2 * CONVERSATIONS);
@@ -97,7 +99,7 @@ class NotifierSpeedIT {
 
   @Test
   void shouldDecideAboutThousandsASecond() throws Exception {
-    try (NotifierFixture fixture = new NotifierFixture(WAIT, Duration.ofSeconds(10))) {
+    try (NotifierFixture fixture = NotifierFixture.started(WAIT, Duration.ofSeconds(10))) {
       fixture.stop();
       Decider decider = fixture.decider();
       List<UserId> people = fixture.people(5 * MEMBERS);

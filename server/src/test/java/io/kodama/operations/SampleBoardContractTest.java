@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** What every board keeps, and what the samples on it add up to. */
@@ -21,7 +22,7 @@ public abstract class SampleBoardContractTest {
           Instant.parse("2026-05-01T03:00:00Z"),
           Instant.EPOCH);
 
-  protected abstract SampleBoard board();
+  protected abstract SampleBoard board(InstantSource clock);
 
   @Test
   void shouldAddUpWhatAProcessCountedIntoSlots() {
@@ -32,21 +33,20 @@ public abstract class SampleBoardContractTest {
             List.of("gateway"),
             "1",
             Instant.parse("2026-05-01T12:00:00.123Z"));
+    AtomicLong now = new AtomicLong(Instant.parse("2026-05-01T12:00:02.017Z").toEpochMilli());
+    InstantSource clock = () -> Instant.ofEpochMilli(now.get());
+    SampleBoard board = board(clock);
     try (Metrics metrics = new Metrics();
         Samples samples =
-            new Samples(
-                identity,
-                () -> List.of("redis"),
-                () -> UPKEEP,
-                metrics,
-                board(),
-                InstantSource.system())) {
+            new Samples(identity, () -> List.of("redis"), () -> UPKEEP, metrics, board, clock)) {
       metrics.accepted(Duration.ofMillis(2));
       metrics.delivered(7);
-      samples.start();
+      samples.runOnce();
+      await().until(() -> !board.all().toCompletableFuture().join().isEmpty());
+      now.addAndGet(Samples.INTERVAL.toMillis());
+      samples.runOnce();
 
       await()
-          .atMost(Duration.ofSeconds(12))
           .until(
               () ->
                   samples.after(Instant.EPOCH).stream()

@@ -9,10 +9,12 @@ import io.kodama.message.UserId;
 import io.kodama.presence.Presence.Connected;
 import io.kodama.presence.Presence.Session;
 import io.kodama.presence.Presence.Status;
+import io.kodama.redis.ManualTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -25,22 +27,43 @@ import org.junit.jupiter.api.Test;
 public abstract class PresenceContractTest {
 
   protected static final int MAX_DEVICES = 3;
-  protected static final Duration GRACE = Duration.ofMillis(500);
+
+  /** So long that it ends only through {@link #elapse}. */
+  protected static final Duration GRACE = Duration.ofDays(1);
 
   /** So long that nothing here happens because a lease ended. */
-  protected static final Duration LEASE = Duration.ofSeconds(60);
+  protected static final Duration LEASE = Duration.ofDays(30);
 
   protected static final UserId ALICE = new UserId(1_000_001);
   protected static final UserId BOB = new UserId(1_000_002);
   protected static final UserId CAROL = new UserId(3);
 
-  /** By the end of which a change would have been told. */
-  private static final Duration QUIET = Duration.ofMillis(400);
+  /** How long an implementation gathers the changes of one user. */
+  protected static final Duration COALESCED = Duration.ofMillis(200);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  /** Users from this id on exist only for {@link Changes#awaitPending}. */
+  private static final long FIRST_MARKER = 9_000_000;
+
+  private long nextMarker = FIRST_MARKER;
 
   /** A new one, which is closed after the test. */
   protected abstract Presence open(PresenceConfig config, int maxDevices);
+
+  /** Advances the clock of every open instance and runs its timers. Does not wait for results. */
+  protected abstract void advance(Duration time);
+
+  /** Lets time elapse for grace periods, and returns when those that are over have ended. */
+  protected abstract void elapse(Duration time);
+
+  /** Waits until the backing store has replied to all calls so far. */
+  protected void awaitStore() {}
+
+  /** Advances the clock in small steps until the condition holds. */
+  protected final void eventually(Callable<Boolean> condition) {
+    ManualTime.repeatUntil(() -> advance(COALESCED), condition);
+  }
 
   private Presence open() {
     return open(new PresenceConfig(LEASE, GRACE), MAX_DEVICES);
@@ -84,7 +107,8 @@ public abstract class PresenceContractTest {
 
     presence.disconnect(first);
 
-    await().during(QUIET).until(() -> status(presence, ALICE).online());
+    elapse(GRACE);
+    assertThat(status(presence, ALICE).online()).isTrue();
   }
 
   @Test
@@ -97,7 +121,8 @@ public abstract class PresenceContractTest {
     }
     get(presence.connect(session(BOB, "phone", 1)));
 
-    await().atMost(PATIENCE).until(() -> get(presence.onlineUsers()) == 1);
+    elapse(Duration.ZERO);
+    assertThat(get(presence.onlineUsers())).isEqualTo(1);
     assertThat(status(presence, ALICE).online()).isFalse();
   }
 
@@ -117,7 +142,6 @@ public abstract class PresenceContractTest {
 
     presence.disconnect(session(ALICE, "device2", 2));
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(get(presence.connect(session(ALICE, "one-more", 12))))
@@ -135,12 +159,16 @@ public abstract class PresenceContractTest {
     Instant left = Instant.now();
     presence.disconnect(session);
 
+    awaitStore();
+    Instant recorded = Instant.now();
+
+    elapse(GRACE.minusHours(1));
     assertThat(status(presence, ALICE).online()).isTrue();
+    elapse(Duration.ofHours(1));
     changes.await(false);
-    assertThat(Instant.now()).isAfterOrEqualTo(left.plus(GRACE).minusMillis(1));
     Status after = status(presence, ALICE);
     assertThat(after.online()).isFalse();
-    assertThat(after.lastSeen()).isBetween(left.minusMillis(100), left.plus(GRACE).minusMillis(1));
+    assertThat(after.lastSeen()).isBetween(left.minusMillis(100), recorded);
     assertThat(changes.all().getLast()).isEqualTo(after);
   }
 
@@ -156,10 +184,10 @@ public abstract class PresenceContractTest {
       get(presence.connect(session(ALICE, "phone", i)));
     }
 
-    await()
-        .during(GRACE.multipliedBy(2))
-        .atMost(PATIENCE)
-        .until(() -> changes.all().size() == 1 && status(presence, ALICE).online());
+    elapse(GRACE.multipliedBy(2));
+    changes.awaitPending();
+    assertThat(changes.all()).hasSize(1);
+    assertThat(status(presence, ALICE).online()).isTrue();
   }
 
   @Test
@@ -169,10 +197,12 @@ public abstract class PresenceContractTest {
     get(presence.connect(session(ALICE, "laptop", 2)));
 
     presence.disconnect(session(ALICE, "phone", 1));
-    await().during(QUIET).until(() -> status(presence, ALICE).online());
+    elapse(GRACE);
+    assertThat(status(presence, ALICE).online()).isTrue();
 
     presence.disconnect(session(ALICE, "laptop", 2));
-    await().atMost(PATIENCE).until(() -> !status(presence, ALICE).online());
+    elapse(Duration.ZERO);
+    assertThat(status(presence, ALICE).online()).isFalse();
   }
 
   @Test
@@ -219,9 +249,12 @@ public abstract class PresenceContractTest {
     presence.disconnect(session(ALICE, "phone", 2));
     get(presence.connect(session(CAROL, "phone", 3)));
 
-    await().atMost(PATIENCE).until(() -> changes.of(CAROL).size() == 1);
-    await().atMost(PATIENCE).until(() -> !status(presence, ALICE).online());
-    await().during(QUIET).until(() -> changes.of(ALICE).size() == 1 && changes.of(BOB).isEmpty());
+    eventually(() -> changes.of(CAROL).size() == 1);
+    elapse(Duration.ZERO);
+    assertThat(status(presence, ALICE).online()).isFalse();
+    changes.awaitPending();
+    assertThat(changes.of(ALICE)).hasSize(1);
+    assertThat(changes.of(BOB)).isEmpty();
   }
 
   @Test
@@ -232,7 +265,8 @@ public abstract class PresenceContractTest {
     get(presence.watch(List.of(ALICE)));
     get(presence.connect(session(ALICE, "laptop", 2)));
 
-    await().during(QUIET).until(() -> changes.all().isEmpty());
+    changes.awaitPending();
+    assertThat(changes.all()).isEmpty();
   }
 
   @Test
@@ -243,15 +277,17 @@ public abstract class PresenceContractTest {
     get(presence.connect(session(ALICE, "phone", 0)));
     for (int i = 1; i <= 3; i++) {
       presence.disconnect(session(ALICE, "phone", i - 1));
+      elapse(Duration.ZERO);
       get(presence.connect(session(ALICE, "phone", i)));
     }
 
     changes.await(true);
-    await().during(QUIET).until(() -> changes.all().size() == 1);
+    changes.awaitPending();
+    assertThat(changes.all()).hasSize(1);
   }
 
   @Test
-  void shouldHandOverAnswersAndChangesInOneOrder() throws InterruptedException {
+  void shouldHandOverAnswersAndChangesInOneOrder() {
     Presence presence = open();
     CountDownLatch telling = new CountDownLatch(1);
     CountDownLatch release = new CountDownLatch(1);
@@ -259,17 +295,18 @@ public abstract class PresenceContractTest {
         change -> {
           telling.countDown();
           try {
-            release.await(10, TimeUnit.SECONDS);
+            release.await(60, TimeUnit.SECONDS);
           } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
           }
         });
     get(presence.watch(List.of(ALICE)));
     get(presence.connect(session(ALICE, "phone", 1)));
-    assertThat(telling.await(10, TimeUnit.SECONDS)).isTrue();
+    eventually(() -> telling.getCount() == 0);
 
     CompletableFuture<List<Status>> asked = presence.statuses(List.of(ALICE)).toCompletableFuture();
-    await().during(Duration.ofMillis(300)).until(() -> !asked.isDone());
+    awaitStore();
+    assertThat(asked).isNotDone();
     release.countDown();
 
     assertThat(get(asked).getFirst().online()).isTrue();
@@ -287,10 +324,10 @@ public abstract class PresenceContractTest {
     get(presence.watch(List.of(ALICE, BOB, CAROL)));
     get(presence.connect(session(ALICE, "phone", 1)));
     get(presence.connect(session(BOB, "phone", 2)));
-    await().atMost(PATIENCE).until(() -> told.size() == 2);
+    eventually(() -> told.size() == 2);
 
     get(presence.connect(session(CAROL, "phone", 3)));
-    await().atMost(PATIENCE).until(() -> told.size() == 3);
+    eventually(() -> told.size() == 3);
   }
 
   @Test
@@ -304,7 +341,8 @@ public abstract class PresenceContractTest {
     presence.disconnect(session(BOB, "phone", 3));
     presence.disconnect(session(ALICE, "phone", 1));
 
-    await().atMost(PATIENCE).until(() -> get(presence.onlineUsers()) == 1);
+    elapse(Duration.ZERO);
+    assertThat(get(presence.onlineUsers())).isEqualTo(1);
   }
 
   @Test
@@ -344,26 +382,43 @@ public abstract class PresenceContractTest {
   }
 
   /** Watches as a gateway does: listens, watches, asks. */
-  protected static Changes watching(Presence presence, UserId... users) {
-    Changes changes = new Changes(new CopyOnWriteArrayList<>());
-    presence.onChange(changes.all()::add);
+  protected final Changes watching(Presence presence, UserId... users) {
+    Changes changes = new Changes(presence);
+    presence.onChange(changes.received::add);
     get(presence.watch(List.of(users)));
     get(presence.statuses(List.of(users)));
     return changes;
   }
 
   /** What was told, in order. */
-  protected record Changes(List<Status> all) {
+  protected final class Changes {
+    private final Presence presence;
+    private final List<Status> received = new CopyOnWriteArrayList<>();
+
+    private Changes(Presence presence) {
+      this.presence = presence;
+    }
+
+    public List<Status> all() {
+      return received.stream().filter(change -> change.userId().value() < FIRST_MARKER).toList();
+    }
 
     public List<Status> of(UserId user) {
-      return all.stream().filter(change -> change.userId().equals(user)).toList();
+      return received.stream().filter(change -> change.userId().equals(user)).toList();
     }
 
     /** Waits until the last told was this. */
     public void await(boolean online) {
-      org.awaitility.Awaitility.await()
-          .atMost(PATIENCE)
-          .until(() -> !all.isEmpty() && all.getLast().online() == online);
+      eventually(() -> !all().isEmpty() && all().getLast().online() == online);
+    }
+
+    /** Waits for all earlier changes, by connecting a marker user whose change follows them. */
+    public void awaitPending() {
+      UserId marker = new UserId(nextMarker++);
+      awaitStore();
+      get(presence.watch(List.of(marker)));
+      get(presence.connect(session(marker, "marker", marker.value())));
+      eventually(() -> !of(marker).isEmpty());
     }
   }
 }

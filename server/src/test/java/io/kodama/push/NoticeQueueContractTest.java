@@ -8,7 +8,6 @@ import io.kodama.message.PushKind;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.store.NoticeStore.Due;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.Test;
 /** What every queue between deciding and sending must do. */
 public abstract class NoticeQueueContractTest {
 
-  protected static final Duration SOON = Duration.ofSeconds(20);
   private static final Instant UNTIL = Instant.parse("2030-01-01T00:00:00.123Z");
 
   protected abstract NoticeQueue queue();
@@ -33,7 +31,7 @@ public abstract class NoticeQueueContractTest {
   }
 
   protected final void put(PushKind kind, List<Due> notices) {
-    await().atMost(SOON).until(() -> queue().put(kind, notices));
+    await().until(() -> queue().put(kind, notices));
   }
 
   @Test
@@ -47,7 +45,7 @@ public abstract class NoticeQueueContractTest {
     put(PushKind.FCM, batch(PushKind.FCM, 101, 1));
     put(PushKind.WEBPUSH, batch(PushKind.WEBPUSH, 1, 2));
 
-    await().atMost(SOON).until(() -> android.size() == 101 && browsers.size() == 2);
+    await().until(() -> android.size() == 101 && browsers.size() == 2);
     assertThat(android).containsExactlyInAnyOrderElementsOf(batch(PushKind.FCM, 1, 101));
     assertThat(browsers).containsExactlyElementsOf(batch(PushKind.WEBPUSH, 1, 2));
   }
@@ -65,7 +63,7 @@ public abstract class NoticeQueueContractTest {
 
       put(PushKind.LOG, batch(PushKind.LOG, 1, 3));
 
-      await().atMost(SOON).until(() -> sent.get() == 3);
+      await().until(() -> sent.get() == 3);
     } finally {
       hanging.countDown();
     }
@@ -84,9 +82,9 @@ public abstract class NoticeQueueContractTest {
             });
 
     put(PushKind.WEBHOOK, batch(PushKind.WEBHOOK, 1, 1));
-    await().atMost(SOON).until(() -> sent.get() == 1);
+    await().until(() -> sent.get() == 1);
     put(PushKind.WEBHOOK, batch(PushKind.WEBHOOK, 2, 1));
 
-    await().atMost(SOON).until(() -> sent.get() == 2);
+    await().until(() -> sent.get() == 2);
   }
 }

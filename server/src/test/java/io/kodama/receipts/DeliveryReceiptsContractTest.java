@@ -1,11 +1,9 @@
 package io.kodama.receipts;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -21,11 +19,14 @@ public abstract class DeliveryReceiptsContractTest {
 
   protected abstract DeliveryReceipts receipts();
 
+  /** Writes the receipts that the implementation has buffered. */
+  protected void flush() {}
+
   private List<Long> of(RoomId room, UserId... users) {
     return receipts()
         .delivered(Map.of(room, List.of(users), new RoomId(7), List.of(ANN)))
         .toCompletableFuture()
-        .orTimeout(10, TimeUnit.SECONDS)
+        .orTimeout(60, TimeUnit.SECONDS)
         .join()
         .getOrDefault(room, List.of());
   }
@@ -36,19 +37,15 @@ public abstract class DeliveryReceiptsContractTest {
     receipts().delivered(ROOM, ANN, 7);
     receipts().delivered(ROOM, ANN, 5);
     receipts().delivered(OTHER, BOB, 1);
+    flush();
 
-    await()
-        .atMost(Duration.ofSeconds(10))
-        .untilAsserted(() -> assertThat(of(ROOM, BOB, ANN)).containsExactly(0L, 7L));
-    await()
-        .atMost(Duration.ofSeconds(10))
-        .untilAsserted(() -> assertThat(of(OTHER, BOB, ANN)).containsExactly(1L, 0L));
+    assertThat(of(ROOM, BOB, ANN)).containsExactly(0L, 7L);
+    assertThat(of(OTHER, BOB, ANN)).containsExactly(1L, 0L);
 
     receipts().delivered(ROOM, ANN, 6);
     receipts().delivered(OTHER, ANN, 2);
-    await()
-        .atMost(Duration.ofSeconds(10))
-        .untilAsserted(() -> assertThat(of(OTHER, ANN)).containsExactly(2L));
+    flush();
+    assertThat(of(OTHER, ANN)).containsExactly(2L);
     assertThat(of(ROOM, ANN)).containsExactly(7L);
   }
 }

@@ -1,35 +1,43 @@
 package io.kodama.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.local.RedisServer;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
+import io.lettuce.core.RedisCommandTimeoutException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+@Requires(Program.REDIS)
 class RedisClientsIT {
 
   private static final LuaScript ECHO = LuaScript.named("test_echo");
 
+  private final ManualTime time = new ManualTime();
   private final RedisServer server;
   private final RedisClients redis;
 
   RedisClientsIT(@TempDir Path folder) {
     server = RedisServer.temporary(folder);
     server.start();
-    redis = RedisClients.connect(server.uri());
+    redis = time.connect(server.uri());
   }
 
   @BeforeEach
@@ -54,29 +62,49 @@ class RedisClientsIT {
   @Test
   void shouldFailAtOnceWhileRedisIsAwayAndGoOnAfterwards() {
     server.kill();
-    await()
-        .atMost(5, TimeUnit.SECONDS)
-        .until(() -> redis.run(ECHO, List.of(), List.of("a")).isCompletedExceptionally());
-    await().atMost(5, TimeUnit.SECONDS).until(() -> !redis.isReady());
+    await().until(() -> redis.run(ECHO, List.of(), List.of("a")).isCompletedExceptionally());
+    await().until(() -> !redis.isReady());
 
     server.start();
 
-    await().atMost(10, TimeUnit.SECONDS).until(redis::isReady);
+    await().until(redis::isReady);
     assertThat(redis.run(ECHO, List.of(), List.of("a")).join()).hasSize(2);
   }
 
   @Test
   void shouldCompleteWhenRedisStandsStill() {
-    server.pause();
-    try {
-      CompletableFuture<List<Object>> asked = redis.run(ECHO, List.of(), List.of("a"));
+    time.whilePaused(
+        server,
+        () -> {
+          CompletableFuture<List<Object>> asked = redis.run(ECHO, List.of(), List.of("a"));
+          await().until(asked::isDone);
+          assertThatThrownBy(asked::join).hasCauseInstanceOf(RedisCommandTimeoutException.class);
+          assertThat(redis.isReady()).isTrue();
 
-      await().atMost(5, TimeUnit.SECONDS).until(asked::isCompletedExceptionally);
-      await().atMost(5, TimeUnit.SECONDS).until(() -> !redis.isReady());
-    } finally {
-      server.resume();
+          time.advance(Duration.ofSeconds(3));
+
+          assertThat(redis.isReady()).isFalse();
+        });
+
+    time.runUntil(redis::isReady);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldTimeOutWithinFiveSecondsWhileRedisIsPaused() {
+    try (RedisClients real = RedisClients.connect(server.uri())) {
+      server.pause();
+      try {
+        CompletableFuture<List<Object>> asked = real.run(ECHO, List.of(), List.of("a"));
+
+        await().atMost(5, TimeUnit.SECONDS).until(asked::isCompletedExceptionally);
+        await().atMost(5, TimeUnit.SECONDS).until(() -> !real.isReady());
+      } finally {
+        server.resume();
+      }
+
+      await().atMost(10, TimeUnit.SECONDS).until(real::isReady);
     }
-    await().atMost(10, TimeUnit.SECONDS).until(redis::isReady);
   }
 
   @Test

@@ -6,11 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kodama.config.ConfigException;
 import io.kodama.local.Part;
 import io.kodama.local.RedisServer;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("system")
+@Requires(Program.REDIS)
 class RedisClusterModeIT {
 
   /** A node with a few hash slots, and a cluster with a single shard. */

@@ -8,6 +8,8 @@ import io.kodama.config.ConfigException;
 import io.kodama.config.Credentials;
 import io.kodama.local.RedisGroup;
 import io.kodama.local.RedisServer;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,15 +31,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real Sentinels that require a password. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("system")
+@Requires(Program.REDIS)
 class RedisSentinelIT {
 
   private static final LuaScript ECHO = LuaScript.named("test_echo");
-  private static final Duration FAILOVER = Duration.ofSeconds(40);
 
   private static final String PASSWORD = "s@ntinel:/%";
 
   @TempDir private static Path folder;
   private static RedisGroup group;
+
+  private final ManualTime time = new ManualTime();
 
   @BeforeAll
   static void start() {
@@ -50,8 +56,8 @@ class RedisSentinelIT {
     group.close();
   }
 
-  private static RedisClients connect(String user, String password) {
-    return RedisClients.connect(group.uri(), new Credentials(user, password));
+  private RedisClients connect(String user, String password) {
+    return time.connect(group.uri(), new Credentials(user, password));
   }
 
   @ParameterizedTest
@@ -90,11 +96,12 @@ class RedisSentinelIT {
       RedisServer lost = group.inUse();
       lost.pause();
       try {
-        await().atMost(FAILOVER).until(() -> group.inUse() != lost);
-        await().atMost(FAILOVER).until(redis::isReady);
+        await().until(() -> group.inUse() != lost);
+        // The client drops its connections after five seconds without a reply.
+        time.advance(Duration.ofMillis(5_001));
+        time.runUntil(redis::isReady);
         assertThat(redis.run(ECHO, List.of(), List.of("a", 1)).join()).hasSize(2);
         await()
-            .atMost(FAILOVER)
             .until(
                 () -> {
                   byte[] news = "on".getBytes(StandardCharsets.UTF_8);

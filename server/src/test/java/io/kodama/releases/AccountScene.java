@@ -3,6 +3,7 @@ package io.kodama.releases;
 import io.kodama.auth.AuthenticatorApp;
 import io.kodama.auth.passkey.SecurityKey;
 import io.kodama.releases.Calls.Answer;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ record AccountScene(Scene scene, Counterparts counterparts) {
   private void twoFactor() {
     String token = register("careful", Map.of()).text("access_token");
     Answer setup = scene.calls().call("POST", "/auth/second-step", token, PROOF);
-    String code = new AuthenticatorApp(setup.text("secret")).code(-1);
+    String code = new AuthenticatorApp(setup.text("secret")).code(Instant.now(), 0);
     Map<String, ?> body = Map.of("ticket", setup.text("ticket"), "code", code);
     Answer enabled = scene.calls().call("PUT", "/auth/second-step", token, body);
     scene.keep("totp secret", setup.text("secret"));

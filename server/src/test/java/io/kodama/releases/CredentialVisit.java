@@ -10,6 +10,7 @@ import io.kodama.releases.Calls.Answer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -61,7 +62,7 @@ record CredentialVisit(
   }
 
   private void signInWithTwoFactors() {
-    String totp = new AuthenticatorApp(kept("totp secret")).code(0);
+    String totp = new AuthenticatorApp(kept("totp secret")).code(Instant.now(), 1);
     for (String code : List.of(totp, kept("recovery code"))) {
       Answer first =
           open("/auth/login", Map.of("username", "careful", "password", AccountScene.PASSWORD));

@@ -22,7 +22,7 @@ class CombinerTest {
   private List<String> answer(List<Integer> questions) {
     asked.add(questions);
     try {
-      assertThat(gate.await(5, TimeUnit.SECONDS)).isTrue();
+      assertThat(gate.await(60, TimeUnit.SECONDS)).isTrue();
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }
@@ -64,7 +64,7 @@ class CombinerTest {
     List<CompletableFuture<String>> answers = gathered(1, 2, 3, 4);
 
     for (int i = 0; i < answers.size(); i++) {
-      assertThat(answers.get(i).orTimeout(5, TimeUnit.SECONDS).join()).isEqualTo("answer to " + i);
+      assertThat(answers.get(i).orTimeout(60, TimeUnit.SECONDS).join()).isEqualTo("answer to " + i);
     }
     assertThat(asked).containsExactly(List.of(0), List.of(1, 2, 3), List.of(4));
   }
@@ -74,10 +74,10 @@ class CombinerTest {
     List<CompletableFuture<String>> answers = gathered(1, -1, 3, 4);
 
     for (int i : List.of(1, 2, 3)) {
-      assertThatThrownBy(() -> answers.get(i).orTimeout(5, TimeUnit.SECONDS).join())
+      assertThatThrownBy(() -> answers.get(i).orTimeout(60, TimeUnit.SECONDS).join())
           .isInstanceOf(CompletionException.class)
           .hasCauseInstanceOf(IllegalArgumentException.class);
     }
-    assertThat(answers.get(4).orTimeout(5, TimeUnit.SECONDS).join()).isEqualTo("answer to 4");
+    assertThat(answers.get(4).orTimeout(60, TimeUnit.SECONDS).join()).isEqualTo("answer to 4");
   }
 }

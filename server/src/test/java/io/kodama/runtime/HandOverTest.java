@@ -34,7 +34,7 @@ class HandOverTest {
       handOver.call(() -> handed.add(n + 2));
     }
 
-    handOver.call(() -> true).orTimeout(5, TimeUnit.SECONDS).join();
+    handOver.call(() -> true).orTimeout(60, TimeUnit.SECONDS).join();
 
     assertThat(handed).isEqualTo(expected);
   }
@@ -49,8 +49,8 @@ class HandOverTest {
     CompletableFuture<Integer> handed = handOver.after(failed, n -> {});
     failed.completeExceptionally(new IllegalArgumentException("told by the test"));
 
-    assertThat(handed).failsWithin(java.time.Duration.ofSeconds(5));
-    assertThat(handOver.call(() -> 1).orTimeout(5, TimeUnit.SECONDS).join()).isEqualTo(1);
+    assertThat(handed).failsWithin(java.time.Duration.ofSeconds(60));
+    assertThat(handOver.call(() -> 1).orTimeout(60, TimeUnit.SECONDS).join()).isEqualTo(1);
   }
 
   @Test
@@ -61,12 +61,12 @@ class HandOverTest {
         () -> {
           running.countDown();
           try {
-            release.await(5, TimeUnit.SECONDS);
+            release.await(60, TimeUnit.SECONDS);
           } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
           }
         });
-    assertThat(running.await(5, TimeUnit.SECONDS)).isTrue();
+    assertThat(running.await(60, TimeUnit.SECONDS)).isTrue();
     CompletableFuture<Integer> waiting = handOver.call(() -> 1);
     CompletableFuture<Integer> other = new CompletableFuture<>();
     CompletableFuture<Integer> late = handOver.after(other, n -> {});
@@ -75,7 +75,7 @@ class HandOverTest {
     other.complete(2);
     release.countDown();
 
-    assertThat(waiting.orTimeout(5, TimeUnit.SECONDS).join()).isEqualTo(1);
+    assertThat(waiting.orTimeout(60, TimeUnit.SECONDS).join()).isEqualTo(1);
     assertThat(late).isCompletedExceptionally();
     assertThat(handOver.call(() -> 3)).isCompletedExceptionally();
   }

@@ -62,7 +62,9 @@ class HostLookupTest {
     assertThat(asked).as("the same question goes on").hasValueLessThanOrEqualTo(2);
 
     answer.countDown();
-    await().untilAsserted(() -> assertThat(lookup.find("silent")).isEqualTo(HERE));
+    await()
+        .ignoreExceptionsInstanceOf(UnknownHostException.class)
+        .untilAsserted(() -> assertThat(lookup.find("silent")).isEqualTo(HERE));
   }
 
   @Test

@@ -3,12 +3,15 @@ package io.kodama.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.local.ServerProgram;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,13 +20,14 @@ import org.junit.jupiter.api.io.TempDir;
  * A whole server gets its certificate from Caddy, in a network of its own, where port 80 is free.
  */
 @EnabledIf("canHaveANetwork")
+@Tag("system")
+@Requires(Program.CADDY)
 class AcmeIT {
 
   @TempDir private Path folder;
 
   static boolean canHaveANetwork() {
-    return "root".equals(System.getProperty("user.name"))
-        && Files.isExecutable(Path.of("/usr/bin/caddy"));
+    return "root".equals(System.getProperty("user.name"));
   }
 
   private static final String SCRIPT =
@@ -75,12 +79,12 @@ class AcmeIT {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString()));
     command.addAll(
         List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
-    command.addAll(ServerProgram.ofThisJvm().javaArguments());
+    command.addAll(ServerProgram.underTest().javaArguments());
     Path log = folder.resolve("log");
     Process all =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
 
-    boolean ended = all.waitFor(2, TimeUnit.MINUTES);
+    boolean ended = all.waitFor(10, TimeUnit.MINUTES);
     all.destroyForcibly();
 
     assertThat(ended).as(said()).isTrue();

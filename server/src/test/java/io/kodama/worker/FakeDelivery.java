@@ -4,6 +4,7 @@ import io.kodama.delivery.Delivery;
 import io.kodama.delivery.Directive;
 import io.kodama.delivery.RoomChange;
 import io.kodama.delivery.RoomSignal;
+import io.kodama.delivery.StateChange;
 import io.kodama.message.Message;
 import java.time.Instant;
 import java.util.List;
@@ -33,6 +34,11 @@ final class FakeDelivery implements Delivery {
 
   @Override
   public CompletionStage<Void> changed(RoomChange change) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public CompletionStage<Void> stateChanged(StateChange change) {
     throw new UnsupportedOperationException();
   }
 

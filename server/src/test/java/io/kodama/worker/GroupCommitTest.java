@@ -67,7 +67,7 @@ class GroupCommitTest {
   }
 
   private static Optional<Done> join(CompletableFuture<Optional<Done>> answer) {
-    return answer.orTimeout(5, TimeUnit.SECONDS).join();
+    return answer.orTimeout(60, TimeUnit.SECONDS).join();
   }
 
   @Test

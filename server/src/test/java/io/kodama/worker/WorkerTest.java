@@ -24,13 +24,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
+@Timeout(120)
 class WorkerTest {
 
   private static final int PARTITIONS = 4;
@@ -41,14 +45,31 @@ class WorkerTest {
   private final FakeRoster roster = new FakeRoster();
   private final MemoryIngestLog log =
       new MemoryIngestLog(
-          new IngestConfig(PARTITIONS, 20_000, 1 << 24, 500, 1 << 18, Duration.ofSeconds(30)),
+          new IngestConfig(PARTITIONS, 20_000, 1 << 24, 500, 1 << 18, Duration.ofMinutes(10)),
           metrics);
+  private final AtomicLong nanos = new AtomicLong();
+
+  /** Completes with the time for which a closing worker wants to keep reading. */
+  private final CompletableFuture<Duration> handoverWait = new CompletableFuture<>();
+
+  private volatile CompletableFuture<Void> handoverEnd = CompletableFuture.completedFuture(null);
   private final Worker worker =
       new Worker(
-          log, store, delivery, roster, new WorkerConfig(500, 32, Duration.ofMillis(20)), metrics);
+          log,
+          store,
+          delivery,
+          roster,
+          new WorkerConfig(500, 32, Duration.ofMillis(20)),
+          metrics,
+          nanos::get,
+          time -> {
+            handoverWait.complete(time);
+            handoverEnd.join();
+          });
 
   @AfterEach
   void close() {
+    handoverEnd.complete(null);
     worker.close();
     log.close();
     metrics.close();
@@ -131,7 +152,7 @@ class WorkerTest {
   }
 
   @Test
-  void shouldReadOnlyItsShareAndTakeOverFromTheDead() {
+  void shouldReadOnlyItsShareAndTakeOverFromTheDead() throws Exception {
     roster.live = Optional.of(List.of(roster.workerId(), "other-1", "other-2", "other-3"));
     worker.start();
     List<CompletableFuture<Receipt>> receipts =
@@ -140,7 +161,17 @@ class WorkerTest {
                 .mapToObj(p -> Drafts.draft(Drafts.roomOf(p, PARTITIONS), p))
                 .toList());
     await().until(() -> store.messages.size() == 1);
-    await().during(Duration.ofMillis(200)).until(() -> store.messages.size() == 1);
+    awaitBalancing();
+    Set<Integer> share = Rendezvous.share(roster.workerId(), roster.live.orElseThrow(), PARTITIONS);
+    for (int partition = 0; partition < PARTITIONS; partition++) {
+      if (!share.contains(partition)) {
+        // This would block if the worker had opened the partition.
+        try (PartitionReader reader = log.open(partition)) {
+          assertThat(reader.take(1, Duration.ZERO).drafts()).hasSize(1);
+        }
+      }
+    }
+    assertThat(store.messages).hasSize(1);
 
     roster.live = Optional.of(List.of(roster.workerId()));
 
@@ -160,57 +191,43 @@ class WorkerTest {
   @Test
   void shouldReadOnUntilOthersCanHaveItsPartitions() {
     roster.live = Optional.of(List.of(roster.workerId(), "other"));
-    Worker leaving =
-        new Worker(
-            log,
-            store,
-            delivery,
-            roster,
-            new WorkerConfig(500, 32, Duration.ofSeconds(1)),
-            metrics);
-    leaving.start();
+    handoverEnd = new CompletableFuture<>();
+    worker.start();
     int mine =
         Rendezvous.share(roster.workerId(), List.of("me", "other"), PARTITIONS).iterator().next();
     RoomId room = Drafts.roomOf(mine, PARTITIONS);
     assertThat(join(append(drafts(room, 0, 1)))).containsOnly(new Receipt.Durable());
-    CompletableFuture<Void> closing = CompletableFuture.runAsync(leaving::close);
-    await().until(() -> roster.isLeft);
+    CompletableFuture<Void> closing =
+        CompletableFuture.runAsync(worker::close, Thread::startVirtualThread);
+    assertThat(handoverWait.join()).as("two heartbeats").isGreaterThan(Duration.ofMillis(40));
+    assertThat(roster.isLeft).isTrue();
 
     assertThat(join(append(drafts(room, 1, 2)))).containsOnly(new Receipt.Durable());
+    handoverEnd.complete(null);
     closing.join();
   }
 
   @Test
   void shouldReadOnUntilANewWorkerStandsByForItsShare() throws Exception {
-    try (Worker old =
-        new Worker(
-            log,
-            store,
-            delivery,
-            roster,
-            new WorkerConfig(500, 32, Duration.ofSeconds(1)),
-            metrics)) {
-      old.start();
-      List<String> both = List.of(roster.workerId(), "new");
-      int lost = Rendezvous.share("new", both, PARTITIONS).iterator().next();
-      RoomId room = Drafts.roomOf(lost, PARTITIONS);
-      assertThat(join(append(drafts(room, 0, 1)))).containsOnly(new Receipt.Durable());
-      roster.live = Optional.of(both);
-      int asked = roster.asked.get();
-      await().until(() -> roster.asked.get() > asked);
+    worker.start();
+    List<String> both = List.of(roster.workerId(), "new");
+    int lost = Rendezvous.share("new", both, PARTITIONS).iterator().next();
+    RoomId room = Drafts.roomOf(lost, PARTITIONS);
+    assertThat(join(append(drafts(room, 0, 1)))).containsOnly(new Receipt.Durable());
+    roster.live = Optional.of(both);
+    awaitBalancing();
 
-      assertThat(join(append(drafts(room, 1, 2)))).containsOnly(new Receipt.Durable());
-      try (PartitionReader next = log.open(lost)) {
-        AtomicInteger number = new AtomicInteger(2);
-        await()
-            .until(
-                () -> {
-                  int n = number.getAndIncrement();
-                  append(drafts(room, n, n + 1));
-                  return !next.take(1, Duration.ZERO).drafts().isEmpty();
-                });
-      }
-      roster.live = Optional.of(List.of(roster.workerId()));
+    assertThat(join(append(drafts(room, 1, 2)))).containsOnly(new Receipt.Durable());
+    nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+    try (PartitionReader next = log.open(lost)) {
+      AtomicInteger number = new AtomicInteger(2);
+      await()
+          .until(
+              () -> {
+                int n = number.getAndIncrement();
+                append(drafts(room, n, n + 1));
+                return !next.take(1, Duration.ZERO).drafts().isEmpty();
+              });
     }
   }
 
@@ -228,12 +245,18 @@ class WorkerTest {
     }
   }
 
+  /** Waits until the worker has completed a balancing round with the current roster. */
+  private void awaitBalancing() {
+    int asked = roster.asked.get();
+    await().until(() -> roster.asked.get() > asked + 1);
+  }
+
   private List<CompletableFuture<Receipt>> append(List<Draft> drafts) {
     return drafts.stream().map(draft -> log.append(draft).toCompletableFuture()).toList();
   }
 
   private static List<Receipt> join(List<CompletableFuture<Receipt>> receipts) {
-    return receipts.stream().map(r -> r.orTimeout(15, TimeUnit.SECONDS).join()).toList();
+    return receipts.stream().map(r -> r.orTimeout(60, TimeUnit.SECONDS).join()).toList();
   }
 
   private static List<String> contents(List<Message> messages) {

@@ -2,6 +2,8 @@ package io.kodama.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -9,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The disaster drill as people run it. A cluster with spares takes a minute to start, twice. */
 @Tag("long")
+@Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
 class DrillIT {
 
   @TempDir Path folder;

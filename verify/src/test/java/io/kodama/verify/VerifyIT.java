@@ -2,6 +2,8 @@ package io.kodama.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import io.kodama.verify.fault.FaultKind;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
  * The whole tool in small, on the server that runs from the jar that people start: with every run
  * of the tests a minute and a few faults, and the rest when there is time.
  */
+@Tag("system")
+@Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
 class VerifyIT {
 
   @TempDir Path folder;

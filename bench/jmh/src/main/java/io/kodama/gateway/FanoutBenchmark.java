@@ -107,7 +107,8 @@ public class FanoutBenchmark {
 
   @Setup
   public void seat() {
-    Connections connections = new Connections(100_000, InstantSource.system(), metrics);
+    Connections connections =
+        new Connections(100_000, Periods.DEFAULT.tick(), InstantSource.system(), metrics);
     Handlers handlers = handlers(connections);
     LoopShard shard = connections.shard(loop.eventLoop());
     RoomFeed feed = feeds.hold(List.of(ROOM)).getFirst();

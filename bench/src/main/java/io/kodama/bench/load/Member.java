@@ -37,12 +37,18 @@ public final class Member implements FrameListener {
   private static final Backoff SYNC_AGAIN =
       new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
 
+  /** Runs a delayed retry of a {@code sync} on the member's event loop. Tests replace it. */
+  interface SyncScheduler {
+    void schedule(EventLoop loop, Runnable retry, long delayMillis);
+  }
+
   private final int number;
   private final String userId;
   private final String token;
   private final Ledger ledger;
   private final Sockets sockets;
   private final EventLoop loop;
+  private final SyncScheduler syncScheduler;
   private final List<Room> rooms;
   private final SeqCursor[] cursors;
   private final boolean[] syncing;
@@ -65,6 +71,26 @@ public final class Member implements FrameListener {
       Sockets sockets,
       List<Room> rooms,
       @Nullable String from) {
+    this(
+        number,
+        userId,
+        token,
+        ledger,
+        sockets,
+        rooms,
+        from,
+        (loop, retry, delayMillis) -> loop.schedule(retry, delayMillis, TimeUnit.MILLISECONDS));
+  }
+
+  Member(
+      int number,
+      String userId,
+      String token,
+      Ledger ledger,
+      Sockets sockets,
+      List<Room> rooms,
+      @Nullable String from,
+      SyncScheduler syncScheduler) {
     this.number = number;
     this.userId = userId;
     this.token = token;
@@ -77,6 +103,7 @@ public final class Member implements FrameListener {
     this.syncing = new boolean[rooms.size()];
     this.fruitless = new int[rooms.size()];
     this.from = from;
+    this.syncScheduler = syncScheduler;
   }
 
   public String token() {
@@ -364,15 +391,15 @@ public final class Member implements FrameListener {
     syncing[index] = true;
     LeanSocket asking = socket;
     Duration wait = SYNC_AGAIN.wait(fruitless[index]++, ThreadLocalRandom.current());
-    loop.schedule(
+    syncScheduler.schedule(
+        loop,
         () -> {
           if (online && socket == asking) {
             syncing[index] = false;
             sync(index);
           }
         },
-        Math.max(atLeastMillis, wait.toMillis()),
-        TimeUnit.MILLISECONDS);
+        Math.max(atLeastMillis, wait.toMillis()));
   }
 
   private void repeat(int message) {

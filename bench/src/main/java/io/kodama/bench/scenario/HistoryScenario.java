@@ -172,7 +172,9 @@ public final class HistoryScenario implements Scenario {
     String room = run.rooms().getFirst().id();
     long end = System.nanoTime() + (long) (seconds * 1e9);
     long told = 0;
-    for (long now = System.nanoTime(); now < end; now = System.nanoTime()) {
+    for (long now = System.nanoTime();
+        now < end || micros.getTotalCount() == 0;
+        now = System.nanoTime()) {
       Long before = place.get();
       long start = System.nanoTime();
       byte[] body = reader.page(room, before, PAGE);

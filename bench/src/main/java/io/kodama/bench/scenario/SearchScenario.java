@@ -210,7 +210,9 @@ public final class SearchScenario implements Scenario {
       throws IOException {
     Histogram micros = new Histogram(3);
     long end = System.nanoTime() + nanos;
-    for (long now = System.nanoTime(); now < end; now = System.nanoTime()) {
+    for (long now = System.nanoTime();
+        now < end || micros.getTotalCount() == 0;
+        now = System.nanoTime()) {
       http.get(search(query.get(), "&sort=%s&limit=%d".formatted(sort, PAGE)));
       micros.recordValue((System.nanoTime() - now) / 1000);
     }
@@ -251,7 +253,7 @@ public final class SearchScenario implements Scenario {
   private static Histogram sayAndLook(KeptHttp http, Room room, long end) {
     Histogram micros = new Histogram(3);
     try {
-      while (System.nanoTime() < end) {
+      while (System.nanoTime() < end || micros.getTotalCount() == 0) {
         String word = "w" + UUID.randomUUID().toString().replace("-", "");
         int status =
             http.post(

@@ -104,7 +104,7 @@ public final class SoakScenario implements Scenario {
       Run run, CompletableFuture<Void> sending, SplittableRandom random) {
     List<Point> memory = new ArrayList<>();
     long start = System.nanoTime();
-    for (int tick = 0; !sending.isDone(); tick++) {
+    for (int tick = 0; tick == 0 || !sending.isDone(); tick++) {
       Member member = run.members().get(random.nextInt(run.members().size()));
       if (!member.rooms().isEmpty()) {
         Room room = member.rooms().get(random.nextInt(member.rooms().size()));

@@ -15,15 +15,18 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("system")
 class MemberTest {
 
   private static final String EMPTY_PAGE =
@@ -108,15 +111,33 @@ class MemberTest {
     Room room = new Room(0, "7", new SendTemplate(ids, new FrameCodec(), "7", "x"), 1);
     try (UselessServer server = new UselessServer(answer);
         Sockets sockets = new Sockets(1, ids)) {
-      Member member = new Member(0, "1", "token", ledger, sockets, List.of(room), null);
+      record Retry(Runnable task, long delayMillis) {}
+      BlockingQueue<Retry> retries = new LinkedBlockingQueue<>();
+      Member member =
+          new Member(
+              0,
+              "1",
+              "token",
+              ledger,
+              sockets,
+              List.of(room),
+              null,
+              (loop, task, delayMillis) -> retries.add(new Retry(task, delayMillis)));
       URI uri = URI.create("http://127.0.0.1:" + server.listening.getLocalPort());
-      member.connect(List.of(uri)).get(20, TimeUnit.SECONDS);
+      member.connect(List.of(uri)).get(60, TimeUnit.SECONDS);
 
-      await().atMost(Duration.ofSeconds(20)).until(() -> server.asked.get() >= 2);
-      await()
-          .during(Duration.ofSeconds(1))
-          .atMost(Duration.ofSeconds(20))
-          .until(() -> server.asked.get() < 12);
+      long waitedMillis = 0;
+      for (int requests = 1; requests < 12; requests++) {
+        await().until(() -> !retries.isEmpty());
+        Retry retry = retries.remove();
+        assertThat(server.asked).hasValue(requests);
+        waitedMillis += retry.delayMillis();
+        member.loop().execute(retry.task());
+      }
+
+      // The delays are random. The probability that eleven add up to a second or less is below
+      // 1e-9.
+      assertThat(waitedMillis).as("delay before the twelfth request").isGreaterThan(1_000);
       member.leave();
     }
   }

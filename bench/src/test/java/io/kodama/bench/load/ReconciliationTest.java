@@ -19,9 +19,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An account must find whatever is wrong: each test breaks one promise. */
+@Tag("system")
 class ReconciliationTest {
 
   private static final int MESSAGES = 3;

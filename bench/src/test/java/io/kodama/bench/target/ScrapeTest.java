@@ -3,8 +3,10 @@ package io.kodama.bench.target;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 class ScrapeTest {
 
   private static String histogram(int upTo10, int upTo100, int all) {

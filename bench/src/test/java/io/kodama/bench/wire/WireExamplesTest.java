@@ -18,10 +18,12 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** That the short cuts past the codec take the examples in {@code docs/wire} for what they mean. */
+@Tag("system")
 class WireExamplesTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -39,7 +41,7 @@ class WireExamplesTest {
     return examples("server-frames.json")
         .filter(
             example ->
-                !Set.of("changes", "unread", "people", "event")
+                !Set.of("changes", "unread", "people", "state", "event")
                     .contains(example.path("frame").path("type").asText()));
   }
 

@@ -16,6 +16,8 @@ import io.kodama.store.MessagePlace;
 import io.kodama.store.RemoteMessageService;
 import io.kodama.store.RemoteMessageStore;
 import io.kodama.store.RemoteMessageStoreContractTest;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -30,8 +32,11 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
+@Requires(Program.JAVA17)
 class CassandraRemoteMessageStoreIT extends RemoteMessageStoreContractTest {
 
   private static RemoteMessageService.Reached store;

@@ -7,8 +7,10 @@ import io.kodama.store.StoreUnavailableException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 class ContactPointsTest {
 
   private static InetAddress[] lookUp(String host) throws UnknownHostException {

@@ -6,8 +6,10 @@ import io.kodama.message.Message;
 import io.kodama.message.RoomId;
 import io.kodama.store.RemoteMessageStoreContractTest;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 class DetailsTest {
 
   /** As it lies on people's disks. */

@@ -14,6 +14,8 @@ import io.kodama.runtime.FileTree;
 import io.kodama.store.MessagePlace;
 import io.kodama.store.RemoteMessageService;
 import io.kodama.store.StoreUnavailableException;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -25,14 +27,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What ADR 11 promises of a data centre that is lost, and of a disk that goes back in time. */
-@EnabledIfSystemProperty(named = "long", matches = ".*")
 @Timeout(600)
+@Tag("long")
+@Requires(Program.JAVA17)
 class DisastersIT {
 
   private static final RoomId ROOM = new RoomId(1);

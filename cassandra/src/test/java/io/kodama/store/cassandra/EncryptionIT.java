@@ -11,13 +11,18 @@ import io.kodama.message.Message;
 import io.kodama.message.RoomId;
 import io.kodama.store.RemoteMessageService;
 import io.kodama.store.StoreUnavailableException;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("system")
+@Requires(Program.JAVA17)
 class EncryptionIT {
 
   private static final RoomId ROOM = new RoomId(1);

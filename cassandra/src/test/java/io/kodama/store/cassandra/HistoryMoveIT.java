@@ -22,6 +22,8 @@ import io.kodama.store.RoomStore.NewRoom;
 import io.kodama.store.StoreUnavailableException;
 import io.kodama.store.UserStore.NewUser;
 import io.kodama.store.postgres.TestPostgres;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -37,6 +39,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +47,8 @@ import picocli.CommandLine;
 
 /** {@code kodama history}: a move while somebody writes, and a check after a loss. */
 @Timeout(300)
+@Tag("system")
+@Requires(Program.JAVA17)
 class HistoryMoveIT {
 
   private static final Instant NOW = Instant.parse("2026-05-01T12:00:00Z");

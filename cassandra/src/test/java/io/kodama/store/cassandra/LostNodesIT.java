@@ -11,17 +11,22 @@ import io.kodama.message.MessageKey;
 import io.kodama.message.RoomId;
 import io.kodama.store.RemoteMessageService;
 import io.kodama.store.StoreUnavailableException;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What holds while nodes die, hang and come back. */
 @Timeout(300)
+@Tag("system")
+@Requires(Program.JAVA17)
 class LostNodesIT {
 
   private static final RoomId ROOM = new RoomId(1);
@@ -44,22 +49,22 @@ class LostNodesIT {
       CassandraNode node = nodes.getFirst();
       Message first = CassandraRemoteMessageStoreIT.message(ROOM, 1);
       Message second = CassandraRemoteMessageStoreIT.message(ROOM, 2);
-      store.put(1, List.of(first));
+      put(store, 1, first);
 
       node.kill();
       refuses(store);
       await().until(() -> !store.isReady());
 
       node.start();
-      await().atMost(Duration.ofSeconds(30)).until(store::isReady);
-      assertThat(store.run(ROOM, 1, 9)).containsExactly(first);
+      await().until(store::isReady);
+      assertThat(read(store)).containsExactly(first);
 
       node.pause();
       refuses(store);
       node.resume();
-      await().atMost(Duration.ofSeconds(30)).until(store::isReady);
-      store.put(2, List.of(second));
-      assertThat(store.run(ROOM, 1, 9)).containsExactly(first, second);
+      await().until(store::isReady);
+      put(store, 2, second);
+      assertThat(read(store)).containsExactly(first, second);
     }
   }
 
@@ -69,7 +74,7 @@ class LostNodesIT {
     CassandraNode node = nodes.getFirst();
     AtomicReference<String> address = new AtomicReference<>("127.0.0.1");
     CassandraService service = new CassandraService(_ -> InetAddress.getAllByName(address.get()));
-    CassandraConfig config = TestCassandra.config(nodes, "kodama", Duration.ofSeconds(20));
+    CassandraConfig config = TestCassandra.config(nodes, "kodama", Duration.ofSeconds(60));
     try (RemoteMessageService.Reached store = TestCassandra.reach(service, config)) {
       Message first = CassandraRemoteMessageStoreIT.message(ROOM, 1);
       Message second = CassandraRemoteMessageStoreIT.message(ROOM, 2);
@@ -81,15 +86,49 @@ class LostNodesIT {
       node.start();
       address.set("127.0.0.2");
 
-      await().atMost(Duration.ofMinutes(1)).until(store::isReady);
+      await().until(store::isReady);
       store.put(2, List.of(second));
       assertThat(store.run(ROOM, 1, 9)).containsExactly(first, second);
     }
   }
 
   private static void refuses(RemoteMessageService.Reached store) {
-    long before = System.nanoTime();
     assertThatThrownBy(() -> store.run(ROOM, 1, 9)).isInstanceOf(StoreUnavailableException.class);
+  }
+
+  /** Repeats the write, which is idempotent, when a busy machine trips the short timeout. */
+  private static void put(RemoteMessageService.Reached store, long number, Message message) {
+    await()
+        .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
+        .untilAsserted(() -> store.put(number, List.of(message)));
+  }
+
+  private static List<Message> read(RemoteMessageService.Reached store) {
+    return await()
+        .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
+        .until(() -> store.run(ROOM, 1, 9), _ -> true);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldFailWithinNineSecondsWhileTheNodeIsDownOrPaused() {
+    try (RemoteMessageService.Reached store = reach(1, Duration.ofSeconds(4))) {
+      CassandraNode node = nodes.getFirst();
+
+      node.kill();
+      refusesWithinNineSeconds(store);
+
+      await().until(() -> !store.isReady());
+      node.start();
+      await().until(store::isReady);
+      node.pause();
+      refusesWithinNineSeconds(store);
+    }
+  }
+
+  private static void refusesWithinNineSeconds(RemoteMessageService.Reached store) {
+    long before = System.nanoTime();
+    refuses(store);
     assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(9));
   }
 

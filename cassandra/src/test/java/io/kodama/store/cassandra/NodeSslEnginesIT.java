@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.datastax.oss.driver.internal.core.metadata.DefaultEndPoint;
 import io.kodama.LocalhostCertificate;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -14,10 +16,13 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** TLS handshakes in memory with a node at 127.0.0.1, which has a reverse DNS name. */
+@Tag("system")
+@Requires(Program.JAVA17)
 class NodeSslEnginesIT {
 
   private static final byte[] LOOPBACK = {127, 0, 0, 1};

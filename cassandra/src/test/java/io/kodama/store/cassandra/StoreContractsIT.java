@@ -7,12 +7,17 @@ import io.kodama.store.RemoteMessageService;
 import io.kodama.store.RemoteMessageStore;
 import io.kodama.store.postgres.RemoteDifferenceIT;
 import io.kodama.store.postgres.StoreFixture;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** The contracts that PostgreSQL passes alone, with the messages in a real Cassandra. */
+@Tag("system")
+@Requires(Program.JAVA17)
 class StoreContractsIT {
 
   private static RemoteMessageService.Reached cassandra;

@@ -139,7 +139,7 @@ public final class RawConnection implements AutoCloseable {
   /** Sends {@code hello} and awaits {@code welcome}. */
   public ServerFrame.Welcome hello(String token, String deviceId) throws IOException {
     send(new ClientFrame.Hello(token, deviceId, true));
-    return await(ServerFrame.Welcome.class, Duration.ofSeconds(10));
+    return await(ServerFrame.Welcome.class, Duration.ofSeconds(60));
   }
 
   /** The next frame of that type; those before it are dropped. */

@@ -37,6 +37,7 @@ public final class FakeConnection {
   private volatile boolean hearsChanges;
   private volatile int closeCode;
   private volatile boolean ended;
+  private volatile boolean ignoresClose;
 
   FakeConnection(int number, Socket socket, InputStream in, OutputStream out, FakeServer server) {
     this.number = number;
@@ -68,6 +69,11 @@ public final class FakeConnection {
   /** The code of the client's close frame; 0 without one. */
   public int closeCode() {
     return closeCode;
+  }
+
+  /** Leaves the client's close frame unanswered and the socket open. */
+  public void ignoreClose() {
+    ignoresClose = true;
   }
 
   public boolean isOpen() {
@@ -111,8 +117,10 @@ public final class FakeConnection {
           case RawFrame.PONG -> pongs.add(frame);
           case RawFrame.CLOSE -> {
             closeCode = frame.closeCode();
-            write(new RawFrame(true, RawFrame.CLOSE, frame.payload()));
-            return;
+            if (!ignoresClose) {
+              write(new RawFrame(true, RawFrame.CLOSE, frame.payload()));
+              return;
+            }
           }
           default -> throw new IOException("opcode " + frame.opcode());
         }

@@ -43,16 +43,26 @@ class WireExamplesTest {
           "in_room",
           "quiet",
           "max_content_other",
+          "features",
           "replies",
           "mentions",
           "files");
 
   /** With what they do not say. */
   private static final Set<String> OF_NEW_POSTS =
-      Set.of("changes", "people", "quote_seq", "thread_seq", "in_room", "quiet", "file_ids");
+      Set.of(
+          "changes",
+          "people",
+          "features",
+          "quote_seq",
+          "thread_seq",
+          "in_room",
+          "quiet",
+          "file_ids");
 
   /** Frames that only those hear who ask for them. */
-  private static final Set<String> UNHEARD = Set.of("changes", "unread", "people", "event");
+  private static final Set<String> UNHEARD =
+      Set.of("changes", "unread", "people", "state", "event");
 
   private final FrameCodec codec = new FrameCodec();
 
@@ -96,7 +106,9 @@ class WireExamplesTest {
           case ClientFrame frame -> codec.encodeUtf8(frame);
         };
 
-    assertThat(WireExamples.lacking(meaning, JSON.readTree(written), Set.of("changes", "people")))
+    assertThat(
+            WireExamples.lacking(
+                meaning, JSON.readTree(written), Set.of("changes", "people", "features")))
         .isEmpty();
     assertThat(JSON.readTree(written).path("changes").asBoolean())
         .isEqualTo(meaning.path("changes").asBoolean());
@@ -183,7 +195,7 @@ class WireExamplesTest {
           .isEqualTo(first.path("last_rev").asLong());
     } else {
       assertThat(JSON.readTree(read.getFirst().toString()))
-          .isEqualTo(WireExamples.without(Set.of("max_content_other"), first));
+          .isEqualTo(WireExamples.without(Set.of("max_content_other", "features"), first));
     }
   }
 

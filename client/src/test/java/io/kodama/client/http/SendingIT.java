@@ -108,7 +108,7 @@ class SendingIT {
   private Sending sending(AtomicLong sent, Duration firstPause) {
     URI base = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     HttpCalls calls =
-        new HttpCalls(HttpClient.newHttpClient(), base, Duration.ofSeconds(10), () -> "token");
+        new HttpCalls(HttpClient.newHttpClient(), base, Duration.ofSeconds(60), () -> "token");
     return new Sending(calls, "5", "花見.mp4", file, sent::set, firstPause);
   }
 

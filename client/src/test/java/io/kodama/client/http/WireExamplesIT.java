@@ -43,6 +43,7 @@ class WireExamplesIT {
           "admin",
           "bot",
           "former",
+          "deactivated",
           "reading",
           "picture_url",
           "status",
@@ -50,6 +51,9 @@ class WireExamplesIT {
           "sent_to",
           "undeliverable",
           "last_rev",
+          "unread_mentions",
+          "unread_threads",
+          "notification_settings",
           "last_message");
 
   /** This client renames people, and leaves the rest of a profile to the web chat. */
@@ -290,7 +294,11 @@ class WireExamplesIT {
       assertThat(WireExamples.lacking(example.get("request"), written, OF_A_PROFILE)).isEmpty();
     }
     if (read != null) {
-      JsonNode meaning = example.has("means") ? example.get("means") : answer;
+      JsonNode meaning = (example.has("means") ? example.get("means") : answer).deepCopy();
+      // This client reads the mentions of a message, but not those of a room.
+      meaning
+          .findParents("unread_mentions")
+          .forEach(room -> ((ObjectNode) room).remove("mentions"));
       assertThat(lacking(meaning, read)).isEmpty();
     }
   }

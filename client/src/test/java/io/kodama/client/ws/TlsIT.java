@@ -112,6 +112,6 @@ class TlsIT {
 
   private static WebSocket socket(URI server, @Nullable SSLContext context) {
     return new WebSocket(
-        new Target(server, null, context, Duration.ofSeconds(5), 1000), new SecureRandom());
+        new Target(server, null, context, Duration.ofSeconds(60), 1000), new SecureRandom());
   }
 }

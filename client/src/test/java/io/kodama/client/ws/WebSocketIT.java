@@ -152,7 +152,7 @@ class WebSocketIT {
       assertThat(socket.answerPing()).isTrue();
       assertThat(socket.answerPing()).isFalse();
       socket.flush();
-      assertThat(pong.orTimeout(5, TimeUnit.SECONDS).join().payload()).containsExactly(2);
+      assertThat(pong.orTimeout(60, TimeUnit.SECONDS).join().payload()).containsExactly(2);
     }
   }
 
@@ -176,7 +176,7 @@ class WebSocketIT {
                 assertThat(e.code()).isEqualTo(code);
                 assertThat(e.reason()).isEqualTo("because");
               });
-      assertThat(answer.orTimeout(5, TimeUnit.SECONDS).join().closeCode()).isEqualTo(code);
+      assertThat(answer.orTimeout(60, TimeUnit.SECONDS).join().closeCode()).isEqualTo(code);
     }
   }
 
@@ -232,7 +232,7 @@ class WebSocketIT {
       assertThat(written).isNotDone();
       socket.flush();
 
-      assertThat(written.orTimeout(5, TimeUnit.SECONDS).join())
+      assertThat(written.orTimeout(60, TimeUnit.SECONDS).join())
           .containsExactly(0x80 | RawFrame.TEXT, 0x80 | 3);
     }
   }
@@ -245,7 +245,7 @@ class WebSocketIT {
             ScriptedServer.upgrading(
                 (request, in, out) -> {
                   try {
-                    assertThat(stuck.await(5, TimeUnit.SECONDS)).isTrue();
+                    assertThat(stuck.await(60, TimeUnit.SECONDS)).isTrue();
                     FrameStream.write(out, new RawFrame(true, RawFrame.PING, new byte[0]));
                     FrameStream.write(out, RawFrame.text("still heard"));
                     FrameStream.write(out, RawFrame.close(1012, ""));
@@ -281,7 +281,7 @@ class WebSocketIT {
           .isEqualTo("still heard");
       assertThatThrownBy(() -> socket.receive(NOBODY)).isInstanceOf(ClosedByPeerException.class);
       socket.close();
-      assertThat(writer.join(Duration.ofSeconds(5))).isTrue();
+      assertThat(writer.join(Duration.ofSeconds(60))).isTrue();
       done.countDown();
     }
   }
@@ -306,11 +306,11 @@ class WebSocketIT {
                                       waiting.countDown();
                                     }
                                   }))));
-      assertThat(waiting.await(5, TimeUnit.SECONDS)).isTrue();
+      assertThat(waiting.await(60, TimeUnit.SECONDS)).isTrue();
       socket.close();
       socket.close();
 
-      assertThat(failure.orTimeout(5, TimeUnit.SECONDS).join()).isInstanceOf(IOException.class);
+      assertThat(failure.orTimeout(60, TimeUnit.SECONDS).join()).isInstanceOf(IOException.class);
       assertThatThrownBy(() -> socket(server.uri("http")).receive(NOBODY))
           .isInstanceOf(IOException.class);
     }
@@ -342,7 +342,7 @@ class WebSocketIT {
                   }
                   in.read();
                 });
-        WebSocket socket = socket(server.uri("http"), Duration.ofSeconds(5), 1000)) {
+        WebSocket socket = socket(server.uri("http"), Duration.ofSeconds(60), 1000)) {
       socket.open();
       return catchThrowable(() -> socket.receive(NOBODY));
     }
@@ -353,7 +353,7 @@ class WebSocketIT {
   }
 
   private static WebSocket socket(URI server) {
-    return socket(server, Duration.ofSeconds(5), 100_000);
+    return socket(server, Duration.ofSeconds(60), 100_000);
   }
 
   private static WebSocket socket(URI server, Duration timeout, int maxMessageBytes) {

@@ -16,7 +16,6 @@ import java.util.stream.Stream;
  */
 public final class Backup extends Part {
 
-  private static final Duration BRIEF = Duration.ofSeconds(10);
   private static final Duration COPY = Duration.ofMinutes(10);
 
   private final List<PostgresServer> servers;
@@ -86,7 +85,7 @@ public final class Backup extends Part {
         """
         SELECT count(*) FROM pg_stat_replication
         WHERE application_name = 'pg_receivewal' AND flush_lsn >= pg_current_wal_flush_lsn()""";
-    return primary.sql(streamed, BRIEF).strip().equals("1");
+    return primary.sql(streamed, Programs.COMMAND_TIMEOUT).strip().equals("1");
   }
 
   /**

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 public final class NginxServer extends Part {
 
-  private static final Duration RELOAD = Duration.ofSeconds(10);
+  private static final Duration RELOAD = Duration.ofSeconds(60);
   private final int apiPort;
   private final int uiPort;
   private final List<Integer> gateways;
@@ -41,7 +41,7 @@ public final class NginxServer extends Part {
     List<String> command =
         new ArrayList<>(
             List.of(
-                Programs.find("nginx", "/usr/sbin").toString(),
+                Programs.find("nginx").toString(),
                 "-p",
                 folder() + "/",
                 "-e",
@@ -95,7 +95,7 @@ public final class NginxServer extends Part {
     } catch (IOException e) {
       throw new LocalFailure("the configuration of Nginx cannot be written: " + e.getMessage(), e);
     }
-    Programs.run(RELOAD, "kill", "-HUP", "--", String.valueOf(parent.pid()));
+    Programs.signal("HUP", List.of(parent.pid()));
     long deadline = System.nanoTime() + RELOAD.toNanos();
     while (before.containsAll(workers(parent))) {
       if (System.nanoTime() > deadline) {

@@ -1,10 +1,8 @@
 package io.kodama.local;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds a Java for programs that do not run on ours. */
@@ -17,8 +15,9 @@ final class OlderJava {
 
   /** The program {@code java} of that version. */
   static Path find(int version) {
-    Stream<Path> named = Optional.ofNullable(System.getenv(VARIABLE)).map(Path::of).stream();
-    return Stream.concat(named, system())
+    return Programs.variable(VARIABLE)
+        .map(home -> Stream.of(Path.of(home).toAbsolutePath()))
+        .orElseGet(OlderJava::system)
         .filter(home -> isVersion(home, version))
         .map(home -> home.resolve("bin/java"))
         .filter(Files::isExecutable)
@@ -31,15 +30,10 @@ final class OlderJava {
   }
 
   private static Stream<Path> system() {
-    Path all = Path.of("/usr/lib/jvm");
-    if (!Files.isDirectory(all)) {
-      return Stream.empty();
-    }
-    try (Stream<Path> homes = Files.list(all)) {
-      return homes.sorted().toList().stream();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Stream.concat(
+        Programs.list(Path.of("/usr/lib/jvm")).stream(),
+        Programs.list(Path.of("/Library/Java/JavaVirtualMachines")).stream()
+            .map(bundle -> bundle.resolve("Contents/Home")));
   }
 
   private static boolean isVersion(Path home, int version) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class Part implements AutoCloseable {
 
-  private static final Duration POLL = Duration.ofMillis(25);
+  private static final Duration POLL = Duration.ofMillis(10);
   private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
   private final String name;
@@ -101,9 +101,11 @@ public abstract class Part implements AutoCloseable {
   /** The status with which it ended; empty while it runs, and when another object started it. */
   public final OptionalInt exitStatus() {
     Process process = started;
-    return process == null || process.isAlive()
-        ? OptionalInt.empty()
-        : OptionalInt.of(process.exitValue());
+    if (process == null || (process.isAlive() && isRunning())) {
+      return OptionalInt.empty();
+    }
+    // The JVM learns the status on another thread, shortly after the process has ended.
+    return OptionalInt.of(process.onExit().join().exitValue());
   }
 
   /** Starts it unless it runs, and waits until it answers. */
@@ -186,15 +188,21 @@ public abstract class Part implements AutoCloseable {
    */
   public void kill() {
     Optional<Long> group = pid();
+    // Once stopped, they cannot start children that would escape.
+    List<ProcessHandle> family =
+        signalAll("STOP").stream().flatMap(pid -> ProcessHandle.of(pid).stream()).toList();
     signalAll("KILL");
-    awaitEnd(KILL_TIMEOUT);
-    group.ifPresent(Part::awaitEndOfGroup);
+    awaitEnd(Programs.COMMAND_TIMEOUT);
+    // PostgreSQL's children leave the group, and it cannot restart while one holds shared memory.
+    long deadline = System.nanoTime() + KILL_TIMEOUT.toNanos();
+    while (family.stream().anyMatch(ProcessHandle::isAlive) && System.nanoTime() < deadline) {
+      LockSupport.parkNanos(POLL.toNanos());
+    }
+    group.ifPresent(id -> awaitEndOfGroup(id, deadline));
   }
 
-  private static void awaitEndOfGroup(long group) {
-    long deadline = System.nanoTime() + KILL_TIMEOUT.toNanos();
-    while (Programs.run(KILL_TIMEOUT, "kill", "-0", "--", "-" + group) == 0
-        && System.nanoTime() < deadline) {
+  private static void awaitEndOfGroup(long group, long deadline) {
+    while (Programs.signal("0", List.of(-group)) && System.nanoTime() < deadline) {
       LockSupport.parkNanos(POLL.toNanos());
     }
   }
@@ -226,27 +234,26 @@ public abstract class Part implements AutoCloseable {
 
   /** Sends a signal to its whole process group. */
   final void signal(String signal) {
-    pid()
-        .ifPresent(
-            pid -> Programs.run(Duration.ofSeconds(5), "kill", "-" + signal, "--", "-" + pid));
+    pid().ifPresent(pid -> Programs.signal(signal, List.of(-pid)));
   }
 
   /**
    * The same to its children too that have groups of their own, as every process of a PostgreSQL
    * does; to the parent first, so that it starts no others meanwhile.
+   *
+   * @return the IDs of the signalled processes
    */
-  private void signalAll(String signal) {
+  private Set<Long> signalAll(String signal) {
     Set<Long> reached = new HashSet<>();
     for (List<Long> next = family(reached); !next.isEmpty(); next = family(reached)) {
       reached.addAll(next);
-      List<String> command = new ArrayList<>(List.of("kill", "-" + signal, "--"));
-      next.forEach(pid -> command.add(String.valueOf(pid)));
       if (signal.equals("KILL")) {
         // Children of a dead parent would not be found again.
         signal("KILL");
       }
-      Programs.run(Duration.ofSeconds(5), command.toArray(String[]::new));
+      Programs.signal(signal, next);
     }
+    return reached;
   }
 
   /** It and its descendants, parents first, without those that were reached before. */
@@ -299,9 +306,13 @@ public abstract class Part implements AutoCloseable {
   }
 
   static String exchange(InetSocketAddress address, byte[] request, int atMost) {
+    return exchange(address, request, atMost, Duration.ofSeconds(2));
+  }
+
+  static String exchange(InetSocketAddress address, byte[] request, int atMost, Duration timeout) {
     try (Socket socket = new Socket()) {
-      socket.connect(address, 500);
-      socket.setSoTimeout(2000);
+      socket.connect(address, (int) timeout.toMillis() / 4);
+      socket.setSoTimeout((int) timeout.toMillis());
       socket.getOutputStream().write(request);
       byte[] answer = socket.getInputStream().readNBytes(atMost);
       return new String(answer, java.nio.charset.StandardCharsets.ISO_8859_1);

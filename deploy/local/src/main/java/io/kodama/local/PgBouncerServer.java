@@ -44,7 +44,7 @@ public final class PgBouncerServer extends Part {
   @Override
   List<String> command() throws IOException {
     List<String> command = new ArrayList<>(Programs.unprivileged());
-    command.add(Programs.find("pgbouncer", "/usr/sbin").toString());
+    command.add(Programs.find("pgbouncer").toString());
     command.add(writeConfiguration().toString());
     return command;
   }

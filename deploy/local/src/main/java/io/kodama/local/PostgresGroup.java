@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  */
 public final class PostgresGroup implements AutoCloseable {
 
-  private static final Duration BRIEF = Duration.ofSeconds(5);
+  private static final Duration ANSWER = Duration.ofSeconds(15);
   private static final Duration PROMOTION = Duration.ofSeconds(60);
 
   private final Path file;
@@ -87,7 +87,7 @@ public final class PostgresGroup implements AutoCloseable {
     PostgresServer old = primary();
     List<PostgresServer> standbys = members.stream().filter(member -> member != old).toList();
     List<String> away =
-        standbys.stream().filter(member -> !member.ready()).map(Part::name).toList();
+        standbys.stream().filter(member -> !member.answers(ANSWER)).map(Part::name).toList();
     if (!away.isEmpty()) {
       throw new LocalFailure(
           "%s may hold commits that the other standbys lack; start it, or name the one to promote if it is lost for good"
@@ -115,7 +115,8 @@ public final class PostgresGroup implements AutoCloseable {
     } catch (IOException e) {
       throw new LocalFailure("the new primary cannot be noted in " + file, e);
     }
-    next.sql("SELECT pg_promote(true, %d)".formatted(PROMOTION.toSeconds()), PROMOTION.plus(BRIEF));
+    next.sql(
+        "SELECT pg_promote(true, %d)".formatted(PROMOTION.toSeconds()), PROMOTION.plus(ANSWER));
     return next;
   }
 

@@ -9,14 +9,17 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A PostgreSQL of the system's newest version, on the loopback address, with fsync on. */
+/**
+ * A PostgreSQL of the version on the path, or else Debian's newest, on the loopback address, with
+ * fsync on.
+ */
 public final class PostgresServer extends Part {
 
   /** The role of a cluster's servers, who may change rows and nothing else. */
   static final String SERVERS = "kodama_servers";
 
   private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
-  private static final Duration ANSWER = Duration.ofSeconds(10);
+  private static final Duration ANSWER = Duration.ofSeconds(60);
   private static final Duration COPY = Duration.ofMinutes(10);
   private final int port;
   private final @Nullable PostgresGroup group;
@@ -199,19 +202,22 @@ public final class PostgresServer extends Part {
   /** A primary of several answers as one only when it takes writes: not yet while it recovers. */
   @Override
   public boolean ready() {
-    return answers() && (group == null || group.primary() != this || takesWrites());
+    return answers(Duration.ofSeconds(3))
+        && (group == null || group.primary() != this || takesWrites());
   }
 
   private boolean takesWrites() {
     return sql("SELECT pg_is_in_recovery()", ANSWER).strip().equals("f");
   }
 
-  private boolean answers() {
+  /** Returns whether it accepts connections within the timeout, which is in whole seconds. */
+  boolean answers(Duration timeout) {
     return accepts(port)
         && Programs.run(
-                Duration.ofSeconds(5),
+                timeout.plus(Programs.COMMAND_TIMEOUT),
                 program("pg_isready"),
                 "-q",
+                "--timeout=" + timeout.toSeconds(),
                 "-h",
                 "127.0.0.1",
                 "-p",
@@ -219,12 +225,15 @@ public final class PostgresServer extends Part {
             == 0;
   }
 
+  /** All programs come from the server's folder, so that their versions match. */
   private static String program(String name) {
-    return Programs.newest(VERSIONS, "bin/" + name)
+    return Programs.locate("postgres")
+        .or(() -> Programs.newest(VERSIONS, "bin/postgres"))
+        .map(server -> Programs.realFolder(server).resolve(name))
         .orElseThrow(
             () ->
                 new LocalFailure(
-                    "PostgreSQL is not installed; on Debian: apt-get install postgresql"))
+                    "PostgreSQL is not installed; to install it, see: scripts/programs hint postgresql"))
         .toString();
   }
 }

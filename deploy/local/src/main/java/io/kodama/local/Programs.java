@@ -3,7 +3,11 @@ package io.kodama.local;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.BindException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.SocketException;
 import java.net.URISyntaxException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -11,27 +15,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Finds and runs the system's programs. */
+/** Finds and runs the system's programs. {@code scripts/programs} finds them by the same rules. */
 final class Programs {
 
   private static final System.Logger LOG = System.getLogger(Programs.class.getName());
   private static final int FIRST_PORT = 11_000;
   private static final int LAST_PORT = 32_000;
-  private static final int PORTS_REMEMBERED = 2_000;
+  private static final int PORTS_RESERVED = 2_000;
 
-  /** The last ones, on which perhaps nobody listens yet. */
-  private static final SequencedSet<Integer> PORTS_GIVEN = new LinkedHashSet<>();
+  /** The limit for a command that returns at once unless the machine stalls. */
+  static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(1);
+
+  /** Reservations of the most recently allocated ports, oldest first. See {@link #freePort}. */
+  private static final Deque<DatagramSocket> RESERVATIONS = new ArrayDeque<>();
 
   private Programs() {}
 
@@ -44,7 +52,28 @@ final class Programs {
    * signalled.
    */
   static List<String> ownSession() {
-    return List.of(find("setsid", "/usr/bin").toString());
+    return locate("setsid", "/usr/bin")
+        .map(setsid -> List.of(setsid.toString()))
+        .orElseGet(Programs::ownSessionWithPerl);
+  }
+
+  /** macOS has no setsid command, but it has Perl. */
+  static List<String> ownSessionWithPerl() {
+    String perl = find("perl", "/usr/bin").toString();
+    return List.of(perl, "-MPOSIX=setsid", "-e", "setsid; exec {$ARGV[0]} @ARGV or die $!", "--");
+  }
+
+  /**
+   * Sends a signal with the shell's built-in command; a minimal Debian has no {@code kill} program.
+   *
+   * @param targets process IDs, or negated IDs of process groups
+   * @return whether all targets received it
+   */
+  static boolean signal(String signal, List<Long> targets) {
+    List<String> command =
+        new ArrayList<>(List.of("/bin/sh", "-c", "kill -s \"$@\"", "kill", signal, "--"));
+    targets.forEach(target -> command.add(String.valueOf(target)));
+    return run(COMMAND_TIMEOUT, command.toArray(String[]::new)) == 0;
   }
 
   /**
@@ -57,7 +86,7 @@ final class Programs {
       return List.of();
     }
     String unshare = find("unshare", "/usr/bin").toString();
-    return run(Duration.ofSeconds(5), unshare, "-U", "true") == 0
+    return run(COMMAND_TIMEOUT, unshare, "-U", "true") == 0
         ? List.of(unshare, "-U")
         : List.of(
             find("setpriv", "/usr/bin").toString(),
@@ -69,14 +98,51 @@ final class Programs {
             "--ambient-caps=+dac_override");
   }
 
-  /** A program on the path or in one of these folders. */
+  /** Like {@link #locate}, but throws {@link LocalFailure} if the program is not installed. */
   static Path find(String program, String... folders) {
-    Stream<String> path = Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":"));
-    return Stream.concat(path, Arrays.stream(folders))
-        .map(folder -> Path.of(folder, program))
-        .filter(Files::isExecutable)
-        .findFirst()
+    return locate(program, folders)
         .orElseThrow(() -> new LocalFailure(program + " is not installed"));
+  }
+
+  /** Searches {@code PATH}, the sbin folders, and then the given folders. A path is used as is. */
+  static Optional<Path> locate(String program, String... folders) {
+    Stream<String> path = Arrays.stream(variable("PATH").orElse("").split(":", -1));
+    Stream<Path> candidates =
+        program.contains("/")
+            ? Stream.of(Path.of(program))
+            : Stream.of(path, Stream.of("/usr/sbin", "/usr/local/sbin"), Arrays.stream(folders))
+                .flatMap(some -> some)
+                .map(folder -> Path.of(folder, program));
+    return candidates
+        .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+        .map(Path::toAbsolutePath)
+        .findFirst();
+  }
+
+  /** Returns the value of an environment variable, unless it is unset or empty. */
+  static Optional<String> variable(String name) {
+    return Optional.ofNullable(System.getenv(name)).filter(value -> !value.isEmpty());
+  }
+
+  /** Returns the folder that contains a file, after following symbolic links. */
+  static Path realFolder(Path file) {
+    try {
+      return file.toRealPath().resolve("..").normalize();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the entries of a folder, sorted by name, or none if the folder does not exist. */
+  static List<Path> list(Path folder) {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    try (Stream<Path> entries = Files.list(folder)) {
+      return entries.sorted().toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /**
@@ -84,17 +150,10 @@ final class Programs {
    * version, that is.
    */
   static Optional<Path> newest(Path parent, String below) {
-    if (!Files.isDirectory(parent)) {
-      return Optional.empty();
-    }
-    try (Stream<Path> folders = Files.list(parent)) {
-      return folders
-          .map(folder -> folder.resolve(below))
-          .filter(Files::isExecutable)
-          .max(Comparator.comparing(Path::toString));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return list(parent).stream()
+        .map(folder -> folder.resolve(below))
+        .filter(Files::isExecutable)
+        .max(Comparator.comparing(Path::toString));
   }
 
   /**
@@ -205,15 +264,16 @@ final class Programs {
    * A port that nobody listens on now: below those from which the kernel takes one for every
    * outgoing connection, so that it is still free when the program that it is for comes to it. None
    * that was given shortly before.
+   *
+   * <p>The TCP port stays unbound until its program starts, and again while it restarts. To keep
+   * other JVMs from allocating it meanwhile, this JVM binds the UDP port of the same number. The
+   * kernel releases that reservation when the JVM ends.
    */
   static synchronized int freePort() {
     while (true) {
       int port = ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT);
-      if (!PORTS_GIVEN.add(port)) {
+      if (!reserve(port)) {
         continue;
-      }
-      if (PORTS_GIVEN.size() > PORTS_REMEMBERED) {
-        PORTS_GIVEN.removeFirst();
       }
       try (ServerSocket socket = new ServerSocket(port)) {
         return socket.getLocalPort();
@@ -221,6 +281,21 @@ final class Programs {
         LOG.log(System.Logger.Level.DEBUG, "port {0} is taken", port);
       }
     }
+  }
+
+  /** Returns false if this or another process has reserved the port. */
+  static synchronized boolean reserve(int port) {
+    try {
+      RESERVATIONS.addLast(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+    } catch (BindException reserved) {
+      return false;
+    } catch (SocketException e) {
+      throw new LocalFailure("port " + port + " cannot be reserved: " + e.getMessage(), e);
+    }
+    if (RESERVATIONS.size() > PORTS_RESERVED) {
+      RESERVATIONS.removeFirst().close();
+    }
+    return true;
   }
 
   static void deleteAll(Path folder) {

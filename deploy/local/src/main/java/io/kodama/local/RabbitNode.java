@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -25,6 +26,9 @@ public final class RabbitNode extends Part {
   private static final String CREDENTIALS = "kodama";
 
   private static final Duration CONTROL_TIMEOUT = Duration.ofMinutes(1);
+
+  /** One scheduler that does not spin: on a shared machine, more would mostly wake each other. */
+  private static final String SCHEDULER = "+S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none";
 
   /**
    * @param amqp where clients connect
@@ -117,7 +121,7 @@ public final class RabbitNode extends Part {
   private String configuration() throws IOException {
     StringBuilder conf = new StringBuilder();
     List<String> files = new ArrayList<>(List.of("rabbitmq/rabbitmq.conf", "rabbitmq/kodama.conf"));
-    if (knowsWhatCameWith43(program("rabbitmq-server"))) {
+    if (knowsWhatCameWith43(home())) {
       files.add("rabbitmq/rabbitmq-4.3.conf");
     }
     for (String common : files) {
@@ -163,11 +167,12 @@ public final class RabbitNode extends Part {
     env.put("RABBITMQ_GENERATED_CONFIG_DIR", folder().resolve("generated").toString());
     env.put("RABBITMQ_ENABLED_PLUGINS_FILE", folder().resolve("enabled_plugins").toString());
     env.put("RABBITMQ_PID_FILE", folder().resolve("rabbit.pid").toString());
-    // One scheduler: on a machine with everything, two would mostly wake each other.
-    env.put(
-        "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS",
-        "-kernel inet_dist_use_interface {127,0,0,1} +S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none");
-    env.put("RABBITMQ_CTL_ERL_ARGS", "");
+    String options = "-kernel inet_dist_use_interface {127,0,0,1} " + SCHEDULER;
+    env.put("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", options);
+    // By default the first scheduler of every node is bound to the same core, even if that is busy.
+    env.put("RABBITMQ_SCHEDULER_BIND_TYPE", "u");
+    // Without +fnu, rabbitmqctl adds a warning to its output unless the locale is UTF-8.
+    env.put("RABBITMQ_CTL_ERL_ARGS", options + " +fnu");
     return env;
   }
 
@@ -178,34 +183,58 @@ public final class RabbitNode extends Part {
     return answer.length() == 7 && answer.getBytes(StandardCharsets.ISO_8859_1)[0] == 1;
   }
 
+  /** Stops it. A temporary node is killed, which is faster, because its data is not used again. */
   @Override
   public void close() {
-    stop();
     if (ownsEpmd) {
+      kill();
       epmd.stop();
+    } else {
+      stop();
     }
   }
 
   @Override
   Duration startTimeout() {
-    return Duration.ofSeconds(90);
+    return Duration.ofMinutes(3);
   }
 
   /**
-   * @param program in {@code …/rabbitmq_server-VERSION/sbin}
+   * @param home the installation, which contains {@code plugins/rabbit-VERSION}
    */
-  static boolean knowsWhatCameWith43(Path program) {
-    String folder = program.getName(program.getNameCount() - 3).toString();
-    Version version = Version.parse(folder.substring(folder.indexOf('-') + 1));
-    return version.compareTo(Version.parse("4.3")) >= 0;
+  static boolean knowsWhatCameWith43(Path home) {
+    return Programs.list(home.resolve("plugins")).stream()
+        .map(plugin -> plugin.getFileName().toString())
+        .filter(name -> name.matches("rabbit-\\d.*"))
+        .map(name -> Version.parse(name.substring(name.indexOf('-') + 1)))
+        .anyMatch(version -> version.compareTo(Version.parse("4.3")) >= 0);
   }
 
   private static Path program(String name) {
-    return Programs.newest(Path.of("/usr/lib/rabbitmq/lib"), "sbin/" + name)
+    return home().resolve("sbin").resolve(name);
+  }
+
+  /** Returns {@code $RABBITMQ_HOME}, or else the installation on the path, or else Debian's. */
+  private static Path home() {
+    String server = "sbin/rabbitmq-server";
+    return Programs.variable("RABBITMQ_HOME")
+        .map(home -> Path.of(home).toAbsolutePath())
+        .or(() -> Programs.locate("rabbitmq-server").flatMap(RabbitNode::homeOf))
+        .or(
+            () ->
+                Programs.newest(Path.of("/usr/lib/rabbitmq/lib"), server)
+                    .flatMap(RabbitNode::homeOf))
+        .filter(home -> Files.isExecutable(home.resolve(server)))
         .orElseThrow(
             () ->
                 new LocalFailure(
-                    "RabbitMQ is not installed; on Debian: apt-get install rabbitmq-server"));
+                    "RabbitMQ was not found; to install it, see: scripts/programs hint rabbitmq"));
+  }
+
+  /** Returns nothing for Debian's wrapper in {@code /usr/sbin}, which works only for root. */
+  private static Optional<Path> homeOf(Path program) {
+    return Optional.ofNullable(Programs.realFolder(program).getParent())
+        .filter(home -> Files.isDirectory(home.resolve("plugins")));
   }
 
   /** Ports for so many nodes, all free. */

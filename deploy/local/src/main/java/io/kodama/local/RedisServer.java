@@ -1,14 +1,15 @@
 package io.kodama.local;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +63,10 @@ public final class RedisServer extends Part {
       Files.writeString(configuration, group.replication(this), StandardOpenOption.APPEND);
     }
     Files.writeString(password(), PASSWORD);
+    // start.sh runs the redis-server that is first on PATH.
+    Path link = Files.createDirectories(folder().resolve("bin")).resolve("redis-server");
+    Files.deleteIfExists(link);
+    Files.createSymbolicLink(link, program());
     return List.of(
         "/bin/sh",
         Programs.resource("redis/start.sh", folder()).toString(),
@@ -74,16 +79,26 @@ public final class RedisServer extends Part {
         folder().toString());
   }
 
+  /** Returns {@code $REDIS_SERVER}, or else {@code redis-server} on the path. */
+  static Path program() {
+    return Programs.find(Programs.variable("REDIS_SERVER").orElse("redis-server"));
+  }
+
   private Path password() {
     return folder().resolve("password");
   }
 
   @Override
   Map<String, String> environment() {
-    return Stream.of("", "REPLICA_", "MONITOR_", "ADMIN_")
-        .collect(
-            Collectors.toMap(
-                user -> "KODAMA_REDIS_" + user + "PASSWORD_FILE", _ -> password().toString()));
+    Map<String, String> environment = new HashMap<>();
+    for (String user : List.of("", "REPLICA_", "MONITOR_", "ADMIN_")) {
+      environment.put("KODAMA_REDIS_" + user + "PASSWORD_FILE", password().toString());
+    }
+    environment.put(
+        "PATH", folder().resolve("bin") + ":" + Programs.variable("PATH").orElse("/usr/bin:/bin"));
+    // Redis 7.2 and newer refuse to start with a locale that is not installed.
+    environment.put("LC_ALL", "C");
+    return environment;
   }
 
   /** Empties it. */
@@ -98,8 +113,10 @@ public final class RedisServer extends Part {
   public String ask(String command, int atMost) {
     String signIn = "AUTH admin " + PASSWORD + "\r\n";
     String welcome = "+OK\r\n";
-    byte[] request = (signIn + command + "\r\n").getBytes(StandardCharsets.US_ASCII);
-    String answer = exchange(port, request, welcome.length() + atMost);
+    // QUIT ends a reply that is shorter than expected.
+    byte[] request = (signIn + command + "\r\nQUIT\r\n").getBytes(StandardCharsets.US_ASCII);
+    InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    String answer = exchange(address, request, welcome.length() + atMost, Programs.COMMAND_TIMEOUT);
     return answer.startsWith(welcome) ? answer.substring(welcome.length()) : answer;
   }
 

@@ -63,10 +63,7 @@ public final class SentinelServer extends Part {
         """
                 .formatted(port, folder(), group.inUse().port(), RedisServer.PASSWORD)
             + authentication());
-    return List.of(
-        Programs.find("redis-server", "/usr/bin").toString(),
-        configuration.toString(),
-        "--sentinel");
+    return List.of(RedisServer.program().toString(), configuration.toString(), "--sentinel");
   }
 
   /** It learns of replicas and of its colleagues within ten seconds. */

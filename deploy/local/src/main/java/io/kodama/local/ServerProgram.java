@@ -41,10 +41,15 @@ public record ServerProgram(List<String> javaArguments) {
   }
 
   /**
-   * The server from the class path of this JVM: what a test runs with. Such servers live for a
-   * minute, so only the fast compiler is used.
+   * Returns the server under test. Maven names the jar that it has just built in the system
+   * property {@code kodama.test.jar}, because a jar starts faster. Otherwise, as in an IDE, the
+   * server runs from the class path of this JVM, with the C1 compiler only.
    */
-  public static ServerProgram ofThisJvm() {
+  public static ServerProgram underTest() {
+    String jar = System.getProperty("kodama.test.jar");
+    if (jar != null) {
+      return jar(Path.of(jar));
+    }
     String classPath =
         Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
             .map(entry -> Path.of(entry).toAbsolutePath().toString())

@@ -3,18 +3,23 @@ package io.kodama.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A mistake, and then the loss of all servers: all comes back as it was before the mistake. */
+@Tag("system")
+@Requires(Program.POSTGRESQL)
 class BackupIT {
 
-  private static final Duration BRIEF = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir Path folder;
 
@@ -25,14 +30,14 @@ class BackupIT {
         Backup backup = new Backup(folder.resolve("backup"), group.members())) {
       group.start();
       PostgresServer primary = group.primary();
-      primary.sql("CREATE TABLE said (number int)", BRIEF);
+      primary.sql("CREATE TABLE said (number int)", TIMEOUT);
       backup.start();
-      primary.sql("INSERT INTO said SELECT generate_series(1, 100)", BRIEF);
+      primary.sql("INSERT INTO said SELECT generate_series(1, 100)", TIMEOUT);
       assertThat(backup.take()).contains("verified");
-      primary.sql("INSERT INTO said SELECT generate_series(101, 200)", BRIEF);
-      String moment = primary.sql("SELECT clock_timestamp()", BRIEF).strip();
-      primary.sql("DROP TABLE said", BRIEF);
-      await().atMost(BRIEF).until(() -> backup.hasAllOf(primary));
+      primary.sql("INSERT INTO said SELECT generate_series(101, 200)", TIMEOUT);
+      String moment = primary.sql("SELECT clock_timestamp()", TIMEOUT).strip();
+      primary.sql("DROP TABLE said", TIMEOUT);
+      await().until(() -> backup.hasAllOf(primary));
       backup.stop();
       group.members().forEach(Part::kill);
       group.loseData();
@@ -40,11 +45,11 @@ class BackupIT {
       group.restore(backup, moment);
       group.start();
 
-      primary.sql("INSERT INTO said VALUES (201)", BRIEF);
+      primary.sql("INSERT INTO said VALUES (201)", TIMEOUT);
       String all = "SELECT pg_is_in_recovery(), count(*), min(number), max(number) FROM said";
       for (PostgresServer member : group.members()) {
         String expected = (member == primary ? "f" : "t") + "|201|1|201";
-        await().atMost(BRIEF).until(() -> member.sql(all, BRIEF).strip().equals(expected));
+        await().until(() -> member.sql(all, TIMEOUT).strip().equals(expected));
       }
     }
   }
@@ -58,7 +63,7 @@ class BackupIT {
         Backup backup = new Backup(folder.resolve("backup"), group.members())) {
       group.start();
       PostgresServer server = group.primary();
-      server.sql("CREATE TABLE sent (file text)", BRIEF);
+      server.sql("CREATE TABLE sent (file text)", TIMEOUT);
       backup.start();
       backup.take();
       Files.createDirectories(files.resolve("drafts"));
@@ -72,7 +77,7 @@ class BackupIT {
       Files.delete(files.resolve("aa/1")); // long after somebody deleted its message
       assertThat(backup.copyFiles(files)).contains(": 2 new");
       send(server, files, "bb/4");
-      await().atMost(BRIEF).until(() -> backup.hasAllOf(server));
+      await().until(() -> backup.hasAllOf(server));
       backup.stop();
       group.members().forEach(Part::kill);
       group.loseData();
@@ -83,7 +88,7 @@ class BackupIT {
       group.start();
 
       String all = "SELECT string_agg(file, ' ' ORDER BY file) FROM sent";
-      await().atMost(BRIEF).until(() -> server.sql(all, BRIEF).strip().equals("aa/1 aa/2 bb/3"));
+      await().until(() -> server.sql(all, TIMEOUT).strip().equals("aa/1 aa/2 bb/3"));
       for (String file : List.of("aa/1", "aa/2", "bb/3")) {
         assertThat(files.resolve(file)).hasContent(file);
       }
@@ -96,6 +101,6 @@ class BackupIT {
   private static void send(PostgresServer server, Path files, String name) throws IOException {
     Files.createDirectories(files.resolve(name).getParent());
     Files.writeString(files.resolve(name), name);
-    server.sql("INSERT INTO sent VALUES ('%s')".formatted(name), BRIEF);
+    server.sql("INSERT INTO sent VALUES ('%s')".formatted(name), TIMEOUT);
   }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Each service starts beside whatever else runs on this machine, can be hurt, and leaves nothing
  * behind.
  */
+@Tag("system")
+@Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
 class PartsIT {
 
   @TempDir Path folder;
@@ -77,8 +82,8 @@ class PartsIT {
   void shouldStopEveryProcessOfAPausedPostgres() {
     try (PostgresServer postgres = PostgresServer.temporary(folder)) {
       postgres.start();
-      Duration brief = Duration.ofSeconds(2);
-      assertThat(postgres.sql("select 6 * 7", brief).strip()).isEqualTo("42");
+      Duration timeout = Duration.ofSeconds(60);
+      assertThat(postgres.sql("select 6 * 7", timeout).strip()).isEqualTo("42");
       ProcessHandle parent = ProcessHandle.of(postgres.pid().orElseThrow()).orElseThrow();
       List<Long> family =
           Stream.concat(Stream.of(parent), parent.descendants()).map(ProcessHandle::pid).toList();
@@ -90,10 +95,13 @@ class PartsIT {
               () ->
                   assertThat(family)
                       .allSatisfy(pid -> assertThat(state(pid)).isIn("T", "Z", "gone")));
-      assertThatThrownBy(() -> postgres.sql("select 1", brief)).isInstanceOf(LocalFailure.class);
+      // A paused server never responds, so any timeout expires.
+      assertThatThrownBy(() -> postgres.sql("select 1", Duration.ofMillis(300)))
+          .isInstanceOf(LocalFailure.class)
+          .hasMessageContaining("takes longer");
 
       postgres.resume();
-      assertThat(postgres.sql("select 1", brief).strip()).isEqualTo("1");
+      assertThat(postgres.sql("select 1", timeout).strip()).isEqualTo("1");
 
       postgres.kill();
       await()
@@ -105,12 +113,14 @@ class PartsIT {
     }
   }
 
-  private static String state(long pid) throws IOException {
+  private static String state(long pid) {
     Path file = Path.of("/proc", String.valueOf(pid), "stat");
-    if (!Files.exists(file)) {
+    String line;
+    try {
+      line = Files.readString(file);
+    } catch (IOException e) {
       return "gone"; // the session that was asked before may still have been ending
     }
-    String line = Files.readString(file);
     return line.substring(line.lastIndexOf(')') + 2).substring(0, 1);
   }
 
@@ -135,6 +145,8 @@ class PartsIT {
         new NginxServer("nginx", folder, port, Programs.freePort(), none, none)) {
       nginx.start();
       ProcessHandle parent = ProcessHandle.of(nginx.pid().orElseThrow()).orElseThrow();
+      // Nginx listens before it handles signals and starts its workers.
+      await().until(() -> parent.children().findAny().isPresent());
       List<Long> before = parent.children().map(ProcessHandle::pid).toList();
 
       nginx.reload();
@@ -145,7 +157,7 @@ class PartsIT {
                   assertThat(parent.children().map(ProcessHandle::pid))
                       .isNotEmpty()
                       .doesNotContainAnyElementsOf(before));
-      assertThat(nginx.ready()).isTrue();
+      await().until(nginx::ready);
     }
   }
 
@@ -180,7 +192,7 @@ class PartsIT {
       part.start();
       look.run();
       long first = part.pid().orElseThrow();
-      assertThat(part.ready()).isTrue();
+      await().until(part::ready);
 
       part.kill();
       assertThat(part.ready()).isFalse();
@@ -191,7 +203,7 @@ class PartsIT {
       long second = part.pid().orElseThrow();
       part.pause();
       part.resume();
-      assertThat(part.ready()).isTrue();
+      await().until(part::ready);
 
       part.stop();
       assertThat(ProcessHandle.of(second).filter(ProcessHandle::isAlive)).isEmpty();

@@ -4,24 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("system")
+@Requires(Program.POSTGRESQL)
 class PostgresGroupIT {
 
-  private static final Duration BRIEF = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String SAID = "SELECT string_agg(word, ' ' ORDER BY word) FROM said";
 
   @TempDir Path folder;
 
   private static void say(PostgresServer server, String word) {
-    server.sql("INSERT INTO said VALUES ('" + word + "')", BRIEF);
+    server.sql("INSERT INTO said VALUES ('" + word + "')", TIMEOUT);
   }
 
   private static void awaitSaid(PostgresServer server, String words) {
-    await().atMost(BRIEF).until(() -> server.sql(SAID, BRIEF).strip().equals(words));
+    await().until(() -> server.sql(SAID, TIMEOUT).strip().equals(words));
   }
 
   @Test
@@ -29,7 +34,7 @@ class PostgresGroupIT {
     try (PostgresGroup group = PostgresGroup.temporary(folder)) {
       group.start();
       PostgresServer first = group.primary();
-      first.sql("CREATE TABLE said (word text)", BRIEF);
+      first.sql("CREATE TABLE said (word text)", TIMEOUT);
       say(first, "a");
       PostgresServer away = group.member("postgres-3");
       away.kill();
@@ -41,7 +46,7 @@ class PostgresGroupIT {
       away.start();
       first.kill();
       PostgresServer second = group.promote();
-      assertThat(second.sql(SAID, BRIEF).strip()).isEqualTo("a b");
+      assertThat(second.sql(SAID, TIMEOUT).strip()).isEqualTo("a b");
       say(second, "c");
 
       second.kill();

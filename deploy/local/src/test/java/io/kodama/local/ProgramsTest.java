@@ -1,7 +1,15 @@
 package io.kodama.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.net.BindException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -11,5 +19,40 @@ class ProgramsTest {
   @Test
   void shouldNotGiveAPortTwice() {
     assertThat(Stream.generate(Programs::freePort).limit(1_000)).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void shouldReserveAPortAgainstOtherProcessesAndLeaveItFreeForTcp() throws IOException {
+    int port = Programs.freePort();
+
+    assertThatThrownBy(() -> new DatagramSocket(port, InetAddress.getLoopbackAddress()).close())
+        .isInstanceOf(BindException.class);
+    try (ServerSocket server = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      assertThat(server.isBound()).isTrue();
+    }
+  }
+
+  @Test
+  void shouldSkipAPortThatAnotherProcessReserved() throws IOException {
+    try (DatagramSocket other = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+      assertThat(Programs.reserve(other.getLocalPort())).isFalse();
+    }
+  }
+
+  @Test
+  void shouldStartAProcessGroupWithoutSetsid() throws Exception {
+    List<String> command = new ArrayList<>(Programs.ownSessionWithPerl());
+    command.addAll(List.of("/bin/sh", "-c", "echo started; read -r line"));
+    Process process = new ProcessBuilder(command).start();
+    try {
+      assertThat(process.inputReader().readLine()).isEqualTo("started");
+
+      assertThat(Programs.signal("KILL", List.of(-process.pid()))).isTrue();
+
+      assertThat(process.waitFor()).isEqualTo(128 + 9);
+      assertThat(Programs.signal("0", List.of(-process.pid()))).isFalse();
+    } finally {
+      process.destroyForcibly();
+    }
   }
 }

@@ -2,7 +2,10 @@ package io.kodama.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -11,8 +14,10 @@ class RabbitNodeTest {
   /** A node that is told of a setting it does not know does not start. */
   @ParameterizedTest
   @CsvSource({"3.10.8, false", "3.13.7, false", "4.2.9, false", "4.3.0, true", "4.10.1, true"})
-  void shouldTellANodeOfNewSettingsOnlyIfItKnowsThem(String version, boolean known) {
-    Path program = Path.of("/usr/lib/rabbitmq/lib/rabbitmq_server-" + version + "/sbin/any");
-    assertThat(RabbitNode.knowsWhatCameWith43(program)).isEqualTo(known);
+  void shouldTellANodeOfNewSettingsOnlyIfItKnowsThem(
+      String version, boolean known, @TempDir Path home) throws IOException {
+    Files.createDirectories(home.resolve("plugins/rabbit-" + version));
+    Files.createDirectories(home.resolve("plugins/rabbit_common-9.9"));
+    assertThat(RabbitNode.knowsWhatCameWith43(home)).isEqualTo(known);
   }
 }

@@ -93,8 +93,8 @@ public final class RedisWorkerRoster implements WorkerRoster {
     if (before != null && !wasKnown) {
       LOG.atInfo().log("Redis did not know this worker any more; the others are given time");
       remembered = before;
-      rememberedUntilNanos = System.nanoTime() + heartbeat.multipliedBy(SILENT_BEATS).toNanos();
-    } else if (System.nanoTime() - rememberedUntilNanos > 0) {
+      rememberedUntilNanos = redis.nanoTime() + heartbeat.multipliedBy(SILENT_BEATS).toNanos();
+    } else if (redis.nanoTime() - rememberedUntilNanos > 0) {
       remembered = List.of();
     }
     TreeSet<String> now = new TreeSet<>(remembered);
@@ -122,7 +122,7 @@ public final class RedisWorkerRoster implements WorkerRoster {
   public void close() {
     CompletableFuture<?> last = leave();
     try {
-      last.get(RedisClients.COMMAND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      last.get(redis.commandTimeout().toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {

@@ -35,6 +35,10 @@ final class Publisher implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
   private static final String PURPOSE = "publishing";
   private static final long MIN_TICK_MILLIS = 50;
+
+  /** A rejected frame is published again on a tick, however long the receipt timeout is. */
+  private static final long MAX_TICK_MILLIS = 500;
+
   private static final int TICKS_PER_TIMEOUT = 20;
 
   private final BackgroundJob job = new BackgroundJob("ingest-publisher");
@@ -42,6 +46,7 @@ final class Publisher implements AutoCloseable {
   private final Topology topology;
   private final IngestConfig config;
   private final Duration confirmTimeout;
+  private final LongSupplier nanoTime;
   private final List<ConfirmWindow> windows;
   private final Semaphore work = new Semaphore(0);
   private final Backoff backoff =
@@ -67,6 +72,7 @@ final class Publisher implements AutoCloseable {
     this.broker = broker;
     this.topology = topology;
     this.config = config;
+    this.nanoTime = nanoTime;
     this.confirmTimeout = config.receiptTimeout().dividedBy(2);
     this.windows =
         IntStream.range(0, topology.partitions())
@@ -78,7 +84,11 @@ final class Publisher implements AutoCloseable {
 
   void start() {
     thread.start();
-    long millis = Math.max(MIN_TICK_MILLIS, config.receiptTimeout().toMillis() / TICKS_PER_TIMEOUT);
+    long millis =
+        Math.clamp(
+            config.receiptTimeout().toMillis() / TICKS_PER_TIMEOUT,
+            MIN_TICK_MILLIS,
+            MAX_TICK_MILLIS);
     timer.scheduleWithFixedDelay(this::tick, millis, millis, TimeUnit.MILLISECONDS);
   }
 
@@ -113,7 +123,7 @@ final class Publisher implements AutoCloseable {
   @Override
   public void close() {
     windows.forEach(ConfirmWindow::close);
-    long deadline = System.nanoTime() + config.receiptTimeout().toNanos();
+    long deadline = nanoTime.getAsLong() + config.receiptTimeout().toNanos();
     try {
       for (ConfirmWindow window : windows) {
         window.awaitEmpty(deadline);
@@ -191,7 +201,8 @@ final class Publisher implements AutoCloseable {
   private PublishingSession openSession() throws IOException {
     Line line = broker.connect(PURPOSE);
     try {
-      return PublishingSession.open(line, topology, windows, confirmTimeout, work::release);
+      return PublishingSession.open(
+          line, topology, windows, confirmTimeout, work::release, nanoTime);
     } catch (IOException | RuntimeException e) {
       line.close();
       throw e;

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,19 +46,23 @@ final class PublishingSession {
   private final Topology topology;
   private final Duration patience;
   private final Runnable wake;
+  private final LongSupplier nanoTime;
   private final List<Lane> lanes = new ArrayList<>();
 
-  private volatile long openedNanos = System.nanoTime();
+  private volatile long openedNanos;
   private volatile boolean confirmed;
   private volatile boolean blocked;
   private volatile boolean undeclared;
   private volatile @Nullable ShutdownSignalException ended;
 
-  private PublishingSession(Line line, Topology topology, Duration patience, Runnable wake) {
+  private PublishingSession(
+      Line line, Topology topology, Duration patience, Runnable wake, LongSupplier nanoTime) {
     this.line = line;
     this.topology = topology;
     this.patience = patience;
     this.wake = wake;
+    this.nanoTime = nanoTime;
+    this.openedNanos = nanoTime.getAsLong();
   }
 
   /**
@@ -70,10 +75,15 @@ final class PublishingSession {
    * @throws UnusableBrokerException when the log in the broker has other partitions
    */
   static PublishingSession open(
-      Line line, Topology topology, List<ConfirmWindow> windows, Duration patience, Runnable wake)
+      Line line,
+      Topology topology,
+      List<ConfirmWindow> windows,
+      Duration patience,
+      Runnable wake,
+      LongSupplier nanoTime)
       throws IOException {
     topology.declareLog(line);
-    PublishingSession session = new PublishingSession(line, topology, patience, wake);
+    PublishingSession session = new PublishingSession(line, topology, patience, wake, nanoTime);
     line.connection().addShutdownListener(session::end);
     line.connection().addBlockedListener(session::block, session::unblock);
     for (int partition = 0; partition < windows.size(); partition++) {
@@ -144,7 +154,7 @@ final class PublishingSession {
 
   /** Whether it has been open, and not blocked, for as long as a confirm may take. */
   boolean mustConfirm() {
-    return isOpen() && !blocked && System.nanoTime() - openedNanos > patience.toNanos();
+    return isOpen() && !blocked && nanoTime.getAsLong() - openedNanos > patience.toNanos();
   }
 
   /** Whether anything was ever confirmed on it. */
@@ -173,7 +183,7 @@ final class PublishingSession {
   }
 
   private void unblock() {
-    openedNanos = System.nanoTime();
+    openedNanos = nanoTime.getAsLong();
     blocked = false;
     LOG.info("RabbitMQ at {} takes messages again", line.address());
     wake.run();

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,9 +71,22 @@ public final class RabbitIngestLog implements IngestLog, IngestSource {
       String connectionName,
       Consumer<IngestBatch.Refused> onRefused,
       Metrics metrics) {
+    return connect(
+        urls, config, prefetchFrames, connectionName, onRefused, metrics, System::nanoTime);
+  }
+
+  /** Connects with the given clock for receipt and confirm timeouts. */
+  static RabbitIngestLog connect(
+      List<String> urls,
+      IngestConfig config,
+      int prefetchFrames,
+      String connectionName,
+      Consumer<IngestBatch.Refused> onRefused,
+      Metrics metrics,
+      LongSupplier nanoTime) {
     Topology topology = new Topology(config.partitions());
     Broker broker = new Broker(urls, connectionName);
-    Publisher publisher = patiently(broker, topology, config, metrics);
+    Publisher publisher = patiently(broker, topology, config, metrics, nanoTime);
     InstantSource clock = InstantSource.system();
     DeadLetters dead = new DeadLetters(new Link(broker, "parking"), topology, clock, metrics);
     Readers readers =
@@ -123,13 +137,17 @@ public final class RabbitIngestLog implements IngestLog, IngestSource {
   }
 
   private static Publisher patiently(
-      Broker broker, Topology topology, IngestConfig config, Metrics metrics) {
+      Broker broker,
+      Topology topology,
+      IngestConfig config,
+      Metrics metrics,
+      LongSupplier nanoTime) {
     Backoff backoff =
         new Backoff(Duration.ofMillis(250), Duration.ofSeconds(1), RandomGenerator.getDefault());
     long end = System.nanoTime() + PATIENCE.toNanos();
     while (true) {
       try {
-        return new Publisher(broker, topology, config, metrics, System::nanoTime);
+        return new Publisher(broker, topology, config, metrics, nanoTime);
       } catch (AuthenticationFailureException e) {
         throw new UnusableBrokerException("RabbitMQ refuses the user named in rabbit.urls", e);
       } catch (IOException | ShutdownSignalException e) {

@@ -65,12 +65,21 @@ public final class MemoryPresence implements Presence {
    * @param maxDevices most sessions of one user
    */
   public MemoryPresence(PresenceConfig config, int maxDevices, InstantSource clock) {
+    this(
+        config,
+        maxDevices,
+        clock,
+        Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("presence-timer").daemon().factory()));
+  }
+
+  /** Uses the given timer, which {@link #close} shuts down. */
+  MemoryPresence(
+      PresenceConfig config, int maxDevices, InstantSource clock, ScheduledExecutorService timer) {
     this.config = config;
     this.maxDevices = maxDevices;
     this.clock = clock;
-    this.timer =
-        Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("presence-timer").daemon().factory());
+    this.timer = timer;
   }
 
   @Override

@@ -31,6 +31,7 @@ final class ChangeFeed implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ChangeFeed.class);
 
+  private final RedisClients redis;
   private final StatefulRedisPubSubConnection<String, byte[]> connection;
 
   /** Each channel, and its confirmation on the present connection. */
@@ -38,6 +39,7 @@ final class ChangeFeed implements AutoCloseable {
 
   /** Blocks until connected, as {@link RedisClients#subscriptions} does. */
   ChangeFeed(RedisClients redis, Consumer<UserId> onHint, Runnable onGap) {
+    this.redis = redis;
     this.connection = redis.subscriptions();
     connection.addListener(
         new RedisPubSubAdapter<>() {
@@ -92,7 +94,7 @@ final class ChangeFeed implements AutoCloseable {
       return CompletableFuture.failedFuture(new RedisException("not connected"));
     }
     subscribe(fresh);
-    return all.copy().orTimeout(RedisClients.COMMAND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    return all.copy().orTimeout(redis.commandTimeout().toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** Subscribes again to what is not confirmed. Called now and then. */

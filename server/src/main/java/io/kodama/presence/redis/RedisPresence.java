@@ -98,7 +98,7 @@ public final class RedisPresence implements Presence {
         new Sessions(
             new RedisRegistry(redis, config, maxDevices),
             clock,
-            System::nanoTime,
+            redis::nanoTime,
             watches::compareLater);
     this.beat = redis.every(BEAT, this::beat);
     this.look = redis.every(LOOK, watches::look);
@@ -160,7 +160,7 @@ public final class RedisPresence implements Presence {
     closed = true;
     beat.cancel(false);
     look.cancel(false);
-    sessions.close();
+    sessions.close(redis.commandTimeout());
     watches.close();
     handOver.close();
   }

@@ -5,7 +5,6 @@ import io.kodama.presence.Presence.Session;
 import io.kodama.presence.redis.LocalSession.Device;
 import io.kodama.presence.redis.Registry.Beat;
 import io.kodama.presence.redis.Registry.Started;
-import io.kodama.redis.RedisClients;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -274,14 +273,14 @@ final class Sessions {
     }
   }
 
-  /** Leaves what is still connected to its grace. Blocks for two seconds at most; idempotent. */
-  void close() {
+  /** Leaves what is still connected to its grace. Blocks up to the timeout; idempotent. */
+  void close(Duration timeout) {
     if (closed) {
       return;
     }
     closed = true;
     try {
-      registry.end(lease).get(RedisClients.COMMAND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      registry.end(lease).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {

@@ -39,6 +39,7 @@ final class Watches implements AutoCloseable {
   private static final Duration RETRY = Duration.ofSeconds(1);
   private static final int CHUNK = 1000;
 
+  private final RedisClients redis;
   private final States states;
   private final HandOver handOver;
   private final Duration auditPeriod;
@@ -54,15 +55,16 @@ final class Watches implements AutoCloseable {
    * @param auditPeriod how often all who are watched are looked at without a hint
    */
   Watches(RedisClients redis, States states, HandOver handOver, Duration auditPeriod) {
+    this.redis = redis;
     this.states = states;
     this.handOver = handOver;
     this.auditPeriod = auditPeriod;
-    this.nextAuditNanos = new AtomicLong(System.nanoTime() + auditPeriod.toNanos());
-    this.nextRepairNanos = System.nanoTime();
+    this.nextAuditNanos = new AtomicLong(redis.nanoTime() + auditPeriod.toNanos());
+    this.nextRepairNanos = redis.nanoTime();
     this.feed =
         new ChangeFeed(
             redis,
-            user -> list.lookAt(user, System.nanoTime(), COALESCED),
+            user -> list.lookAt(user, redis.nanoTime(), COALESCED),
             () -> {
               compareLater();
               reconnected.set(true);
@@ -79,7 +81,7 @@ final class Watches implements AutoCloseable {
         .thenCompose(followed -> baseline(fresh))
         .exceptionally(
             away -> {
-              long now = System.nanoTime();
+              long now = redis.nanoTime();
               fresh.forEach(user -> list.lookAt(user, now, RETRY));
               return null;
             });
@@ -110,12 +112,12 @@ final class Watches implements AutoCloseable {
 
   /** Everything may have changed without a hint. */
   void compareLater() {
-    nextAuditNanos.set(System.nanoTime() + SETTLING.toNanos());
+    nextAuditNanos.set(redis.nanoTime() + SETTLING.toNanos());
   }
 
   /** Looks at those who are due. Called every few milliseconds; one look at a time. */
   void look() {
-    long now = System.nanoTime();
+    long now = redis.nanoTime();
     if (now - nextRepairNanos > 0) {
       nextRepairNanos = now + RETRY.toNanos();
       feed.repair();
@@ -130,7 +132,7 @@ final class Watches implements AutoCloseable {
   }
 
   private void lookOnce() {
-    List<UserId> taken = list.takeDue(CHUNK, System.nanoTime());
+    List<UserId> taken = list.takeDue(CHUNK, redis.nanoTime());
     if (taken.isEmpty()) {
       looking.set(false);
       return;
@@ -143,7 +145,7 @@ final class Watches implements AutoCloseable {
                 lookOnce();
                 return;
               }
-              long now = System.nanoTime();
+              long now = redis.nanoTime();
               taken.forEach(user -> list.lookAt(user, now, RETRY));
               looking.set(false);
             });

@@ -2,13 +2,21 @@ package io.kodama.admission.memory;
 
 import io.kodama.admission.RateLimiter;
 import io.kodama.admission.RateLimiterContractTest;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 
 class MemoryRateLimiterTest extends RateLimiterContractTest {
 
-  private final RateLimiter limiter = new MemoryRateLimiter(System::nanoTime);
+  private final AtomicLong nanos = new AtomicLong();
+  private final RateLimiter limiter = new MemoryRateLimiter(nanos::get);
 
   @Override
   protected RateLimiter limiter() {
     return limiter;
+  }
+
+  @Override
+  protected void elapse(String key, Duration time) {
+    nanos.addAndGet(time.toNanos());
   }
 }

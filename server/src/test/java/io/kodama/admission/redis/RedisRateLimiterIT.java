@@ -8,7 +8,12 @@ import io.kodama.admission.RateLimiter.Decision;
 import io.kodama.admission.RateLimiterContractTest;
 import io.kodama.config.Rate;
 import io.kodama.local.RedisServer;
+import io.kodama.redis.ManualTime;
 import io.kodama.redis.RedisClients;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
+import io.lettuce.core.SetArgs;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
@@ -17,17 +22,17 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Requires(Program.REDIS)
 class RedisRateLimiterIT extends RateLimiterContractTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
-
   private static RedisServer server;
+  private final ManualTime time = new ManualTime();
   private final RedisClients redis;
   private final RateLimiter limiter;
 
   RedisRateLimiterIT() {
     server.start();
-    redis = RedisClients.connect(server.uri());
+    redis = time.connect(server.uri());
     redis.send(commands -> commands.flushall()).join();
     limiter = new RedisRateLimiter(redis);
   }
@@ -52,9 +57,19 @@ class RedisRateLimiterIT extends RateLimiterContractTest {
     return limiter;
   }
 
+  /** Backdates the bucket, which is stored as its permits and a time in microseconds. */
+  @Override
+  protected void elapse(String key, Duration elapsed) {
+    String name = "kodama:limit:" + key;
+    String[] bucket = RedisClients.text(redis.send(c -> c.get(name)).join()).split(" ", -1);
+    long micros = Long.parseLong(bucket[1]) - elapsed.toNanos() / 1000;
+    byte[] backdated = (bucket[0] + " " + micros).getBytes(StandardCharsets.US_ASCII);
+    redis.send(c -> c.set(name, backdated, SetArgs.Builder.keepttl())).join();
+  }
+
   @Test
   void shouldCountForAllProcesses() {
-    RedisClients other = RedisClients.connect(server.uri());
+    RedisClients other = time.connect(server.uri());
     try {
       take("a", SLOW, 3);
       assertThat(get(new RedisRateLimiter(other).acquire("a", SLOW, 3)))
@@ -68,14 +83,17 @@ class RedisRateLimiterIT extends RateLimiterContractTest {
   void shouldKeepABucketUntilItWouldBeFullOnly() {
     take("slow", SLOW, 2);
     take("slow", SLOW, 5);
-    take("quick", Rate.perSecond(10, 5), 5);
+    take("empty", SLOW, 5);
+    take("quick", Rate.perSecond(1000, 5), 5);
 
     assertThat(millisToLive("slow"))
         .isBetween(
-            Duration.ofDays(2).dividedBy(5).minusSeconds(10).toMillis(),
+            Duration.ofDays(2).dividedBy(5).minus(TOLERANCE).toMillis(),
             Duration.ofDays(2).dividedBy(5).toMillis());
-    assertThat(millisToLive("quick")).isBetween(1L, 500L);
-    await().atMost(PATIENCE).until(() -> millisToLive("quick") == -2);
+    assertThat(Duration.ofMillis(millisToLive("empty")))
+        .isBetween(Duration.ofDays(1).minus(TOLERANCE), Duration.ofDays(1).plusMillis(1));
+    assertThat(millisToLive("quick")).isLessThanOrEqualTo(5);
+    await().until(() -> millisToLive("quick") == -2);
   }
 
   @Test
@@ -98,24 +116,21 @@ class RedisRateLimiterIT extends RateLimiterContractTest {
     take("a", SLOW, 5);
     assertThat(take("a", SLOW, 1)).isInstanceOf(Decision.Limited.class);
 
-    server.kill();
-    await().atMost(PATIENCE).until(() -> take("a", SLOW, 1), allowed()::equals);
-    assertThat(take("a", SLOW, 5)).isEqualTo(allowed());
-    server.start();
+    time.whileKilled(
+        server,
+        () -> {
+          assertThat(take("a", SLOW, 1)).isEqualTo(allowed());
+          assertThat(take("a", SLOW, 5)).isEqualTo(allowed());
+        });
 
-    await().atMost(PATIENCE).until(() -> take("b", SLOW, 1) instanceof Decision.Limited);
+    await().until(() -> take("b", SLOW, 1) instanceof Decision.Limited);
   }
 
   @Test
   void shouldAllowWhenRedisStandsStill() {
     take("a", SLOW, 5);
-    server.pause();
-    try {
-      assertThat(take("a", SLOW, 1)).isEqualTo(allowed());
-    } finally {
-      server.resume();
-    }
-    await().atMost(PATIENCE).until(() -> take("a", SLOW, 1) instanceof Decision.Limited);
+    time.whilePaused(server, () -> assertThat(take("a", SLOW, 1)).isEqualTo(allowed()));
+    await().until(() -> take("a", SLOW, 1) instanceof Decision.Limited);
   }
 
   private long millisToLive(String key) {

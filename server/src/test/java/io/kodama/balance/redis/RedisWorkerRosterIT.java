@@ -6,21 +6,33 @@ import static org.awaitility.Awaitility.await;
 import io.kodama.balance.WorkerRoster;
 import io.kodama.balance.WorkerRosterContractTest;
 import io.kodama.local.RedisServer;
+import io.kodama.redis.ManualTime;
 import io.kodama.redis.RedisClients;
+import io.kodama.redis.RedisDeadlines;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Requires(Program.REDIS)
 class RedisWorkerRosterIT extends WorkerRosterContractTest {
 
-  private static final Duration HEARTBEAT = Duration.ofMillis(200);
+  /** So long that no entry expires in real time. */
+  private static final Duration HEARTBEAT = Duration.ofHours(1);
 
-  private final RedisServer server;
+  private static RedisServer server;
+
+  private final ManualTime time = new ManualTime();
   private final List<Node> nodes = new ArrayList<>();
 
   /** A process as far as the roster goes. */
@@ -36,16 +48,24 @@ class RedisWorkerRosterIT extends WorkerRosterContractTest {
     }
   }
 
-  RedisWorkerRosterIT(@TempDir Path folder) {
+  RedisWorkerRosterIT() {
+    node("one").redis().send(commands -> commands.flushall()).join();
+  }
+
+  @BeforeAll
+  static void startRedis(@TempDir Path folder) {
     server = RedisServer.temporary(folder);
     server.start();
-    node("one");
+  }
+
+  @AfterAll
+  static void stopRedis() {
+    server.close();
   }
 
   @AfterEach
   void stop() {
     nodes.forEach(Node::close);
-    server.close();
   }
 
   @Override
@@ -54,7 +74,7 @@ class RedisWorkerRosterIT extends WorkerRosterContractTest {
   }
 
   private Node node(String name) {
-    RedisClients redis = RedisClients.connect(server.uri());
+    RedisClients redis = time.connect(server.uri());
     Node node = new Node(redis, new RedisWorkerRoster(redis, name, HEARTBEAT));
     nodes.add(node);
     return node;
@@ -63,7 +83,15 @@ class RedisWorkerRosterIT extends WorkerRosterContractTest {
   private Node joined(String name) {
     Node node = node(name);
     node.roster().join();
+    time.awaitReplies();
     return node;
+  }
+
+  /** Lets one heartbeat period elapse, in Redis and in the workers. */
+  private void heartbeat() {
+    RedisDeadlines.elapse(nodes.getFirst().redis(), "kodama:workers", HEARTBEAT);
+    time.advance(HEARTBEAT);
+    time.awaitReplies();
   }
 
   @Test
@@ -76,87 +104,103 @@ class RedisWorkerRosterIT extends WorkerRosterContractTest {
   void shouldSeeWorkersComeAndGo() {
     Node two = joined("two");
     Node three = joined("three");
-    await().atMost(PATIENCE).until(() -> two.live().equals(Set.of("two", "three")));
+    heartbeat();
+    assertThat(two.live()).containsExactlyInAnyOrder("two", "three");
 
     three.close();
+    heartbeat();
 
-    long closed = System.nanoTime();
-    await()
-        .pollInterval(Duration.ofMillis(10))
-        .atMost(PATIENCE)
-        .until(() -> two.live().equals(Set.of("two")));
-    assertThat(Duration.ofNanos(System.nanoTime() - closed))
-        .as("without waiting for silence")
-        .isLessThan(HEARTBEAT.multipliedBy(2));
+    assertThat(two.live()).as("without waiting for silence").containsExactly("two");
   }
 
   @Test
   void shouldMissAWorkerThatDiedAfterThreeBeats() {
     Node two = joined("two");
     Node three = joined("three");
-    await().atMost(PATIENCE).until(() -> two.live().contains("three"));
+    heartbeat();
+    assertThat(two.live()).containsExactlyInAnyOrder("two", "three");
 
     three.redis().close();
 
-    await().during(HEARTBEAT).atMost(PATIENCE).until(() -> two.live().contains("three"));
-    await().atMost(PATIENCE).until(() -> two.live().equals(Set.of("two")));
+    heartbeat();
+    heartbeat();
+    assertThat(two.live()).contains("three");
+    heartbeat();
+    assertThat(two.live()).containsExactly("two");
   }
 
   @Test
   void shouldKeepTheLastKnownWhileRedisIsAway() {
     Node two = joined("two");
     Node three = joined("three");
-    await().atMost(PATIENCE).until(() -> two.live().equals(Set.of("two", "three")));
+    heartbeat();
+    assertThat(two.live()).containsExactlyInAnyOrder("two", "three");
 
-    server.kill();
-    await()
-        .during(HEARTBEAT.multipliedBy(5))
-        .atMost(PATIENCE)
-        .until(() -> two.live().equals(Set.of("two", "three")));
-    await().atMost(PATIENCE).until(() -> !two.roster().isReady());
-    server.start();
+    time.whileKilled(
+        server,
+        () -> {
+          for (int i = 0; i < 5; i++) {
+            time.advance(HEARTBEAT);
+            time.awaitReplies();
+            assertThat(two.live()).containsExactlyInAnyOrder("two", "three");
+          }
+          assertThat(two.roster().isReady()).isFalse();
+        });
 
-    await()
-        .during(HEARTBEAT.multipliedBy(8))
-        .atMost(PATIENCE)
-        .until(
-            () ->
-                two.live().equals(Set.of("two", "three"))
-                    && three.live().equals(Set.of("two", "three")));
-    await().atMost(PATIENCE).until(two.roster()::isReady);
+    for (int i = 0; i < 8; i++) {
+      heartbeat();
+      assertThat(two.live()).containsExactlyInAnyOrder("two", "three");
+      assertThat(three.live()).containsExactlyInAnyOrder("two", "three");
+    }
+    assertThat(two.roster().isReady()).isTrue();
   }
 
   @Test
   void shouldNotForgetTheOthersWhenRedisForgetsEverything() {
     Node two = joined("two");
     Node three = joined("three");
-    await().atMost(PATIENCE).until(() -> three.live().equals(Set.of("two", "three")));
+    heartbeat();
+    assertThat(two.live()).containsExactlyInAnyOrder("two", "three");
+
+    assertThat(three.live()).containsExactlyInAnyOrder("two", "three");
     Node four = joined("four");
+    heartbeat();
     Set<String> all = Set.of("two", "three", "four");
-    await().atMost(PATIENCE).until(() -> two.live().equals(all) && four.live().equals(all));
+    assertThat(two.live()).isEqualTo(all);
+    assertThat(four.live()).isEqualTo(all);
     four.redis().close();
 
     two.redis().send(commands -> commands.flushall()).join();
 
-    await()
-        .pollInterval(Duration.ofMillis(10))
-        .during(HEARTBEAT.multipliedBy(2))
-        .atMost(PATIENCE)
-        .until(() -> two.live().containsAll(Set.of("two", "three")));
-    await()
-        .pollInterval(Duration.ofMillis(10))
-        .atMost(PATIENCE)
-        .until(
-            () -> {
-              assertThat(two.live()).contains("two", "three");
-              return two.live().equals(Set.of("two", "three"));
-            });
+    // The first heartbeat detects the loss, and the old list is kept for three more.
+    for (int i = 0; i < 4; i++) {
+      heartbeat();
+      assertThat(two.live()).isEqualTo(all);
+    }
+    heartbeat();
+    assertThat(two.live()).containsExactlyInAnyOrder("two", "three");
   }
 
   @Test
   void shouldCloseInTimeWhileRedisStandsStill() {
     Node two = joined("two");
-    await().atMost(PATIENCE).until(() -> two.roster().live().isPresent());
+    assertThat(two.roster().live()).isPresent();
+
+    time.whilePaused(
+        server,
+        () ->
+            assertThat(CompletableFuture.runAsync(two.roster()::close))
+                .succeedsWithin(Duration.ofSeconds(60)));
+  }
+
+  @Test
+  @Tag("long")
+  void shouldCloseWithinFourSecondsWhileRedisIsPaused() {
+    RedisClients redis = RedisClients.connect(server.uri());
+    Node two = new Node(redis, new RedisWorkerRoster(redis, "two", Duration.ofMillis(200)));
+    nodes.add(two);
+    two.roster().join();
+    await().until(() -> two.roster().live().isPresent());
     server.pause();
     try {
       long start = System.nanoTime();

@@ -1,13 +1,22 @@
 package io.kodama.delivery.memory;
 
+import static java.util.Objects.requireNonNull;
+import static org.awaitility.Awaitility.await;
+
 import io.kodama.delivery.Delivery;
 import io.kodama.delivery.DeliveryContractTest;
 import io.kodama.delivery.DeliveryInbox;
+import io.kodama.redis.ManualTime;
 import org.junit.jupiter.api.AfterEach;
 
 class MemoryDeliveryTest extends DeliveryContractTest {
 
-  private final MemoryDelivery delivery = new MemoryDelivery(GATEWAY);
+  private final ManualTime time = new ManualTime();
+  private final MemoryDelivery delivery =
+      new MemoryDelivery(
+          GATEWAY,
+          time::nanoTime,
+          (future, delay) -> time.schedule(delay, () -> future.complete(null)));
 
   @AfterEach
   void close() {
@@ -23,5 +32,16 @@ class MemoryDeliveryTest extends DeliveryContractTest {
   @Override
   protected DeliveryInbox inbox() {
     return delivery;
+  }
+
+  @Override
+  protected ManualTime time() {
+    return time;
+  }
+
+  @Override
+  protected void awaitInboxStopped() {
+    Thread backlog = requireNonNull(receiver.caller);
+    await().until(() -> !backlog.isAlive());
   }
 }

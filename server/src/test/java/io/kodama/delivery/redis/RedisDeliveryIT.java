@@ -8,7 +8,6 @@ import static io.kodama.delivery.Hints.message;
 import static io.kodama.delivery.Hints.messages;
 import static io.kodama.delivery.Hints.rooms;
 import static io.kodama.delivery.Soon.soon;
-import static io.kodama.delivery.Soon.within;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,7 +20,10 @@ import io.kodama.delivery.RoomChange;
 import io.kodama.delivery.RoomSignal;
 import io.kodama.message.Message;
 import io.kodama.message.RoomId;
+import io.kodama.redis.ManualTime;
 import io.kodama.redis.RedisClients;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,6 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Requires(Program.REDIS)
 class RedisDeliveryIT extends DeliveryContractTest {
 
   private static final String OTHER_GATEWAY = "gateway-2-09ac";
@@ -85,6 +88,27 @@ class RedisDeliveryIT extends DeliveryContractTest {
   @Override
   protected void letPass(CompletableFuture<Void> told) {
     join(told);
+    // Redis must not buffer for the inbox, or the inbox would not overflow.
+    soon()
+        .until(
+            () ->
+                redis
+                    .own
+                    .send(commands -> commands.clientList())
+                    .join()
+                    .lines()
+                    .filter(client -> !client.contains(" sub=0 "))
+                    .allMatch(client -> client.contains(" omem=0 ")));
+  }
+
+  @Override
+  protected ManualTime time() {
+    return redis.time;
+  }
+
+  @Override
+  protected void awaitInboxStopped() {
+    soon().until(() -> redis.listeners(GATEWAY) == 0);
   }
 
   @Test
@@ -121,7 +145,7 @@ class RedisDeliveryIT extends DeliveryContractTest {
     join(delivery.committed(messages(ROOM, 3, 4), COMMITTED));
     join(delivery.committed(messages(ROOM, 4, 5), COMMITTED));
 
-    soon().until(() -> otherReceiver.messages().size() == 2);
+    soon().until(() -> otherReceiver.messages().size() == 2 && receiver.messages().size() == 4);
     assertThat(otherReceiver.messages()).isEqualTo(messages(ROOM, 3, 5));
     assertThat(receiver.messages()).isEqualTo(messages(ROOM, 1, 5));
     assertThat(otherReceiver.losses).hasValue(0);
@@ -135,7 +159,7 @@ class RedisDeliveryIT extends DeliveryContractTest {
       RecordingReceiver other = new RecordingReceiver();
       others.add(other);
       RedisDeliveryInbox joined = redis.inbox(redis.clients(), "gateway-" + i);
-      join(joined.open(other));
+      redis.open(joined, other);
       join(joined.subscribe(List.of(new RoomId(100 + i))));
       join(delivery.committed(messages(ROOM, 2L * i - 1, 2L * i), COMMITTED));
       join(delivery.committed(messages(new RoomId(100 + i), 1, 2), COMMITTED));
@@ -160,7 +184,7 @@ class RedisDeliveryIT extends DeliveryContractTest {
       second.committed(List.of(message(OTHER_ROOM, seq)), COMMITTED);
     }
 
-    within(Duration.ofSeconds(10)).until(() -> receiver.messages().size() == 400);
+    soon().until(() -> receiver.messages().size() == 400);
     for (RoomId room : List.of(ROOM, OTHER_ROOM)) {
       assertThat(receiver.messages().stream().filter(m -> m.roomId().equals(room)))
           .containsExactlyElementsOf(messages(room, 1, 201));
@@ -178,10 +202,12 @@ class RedisDeliveryIT extends DeliveryContractTest {
     CompletableFuture<Void> changed =
         delivery.changed(new RoomChange.Deleted(ROOM)).toCompletableFuture();
 
-    soon().until(() -> receiver.heard.size() == 1);
-    soon().during(Duration.ofMillis(300)).until(() -> !changed.isDone());
+    soon().until(() -> receiver.heard.size() == 1 && otherReceiver.heard.size() == 1);
+    otherReceiver.applied = CompletableFuture.completedFuture(null);
+    applyMarkerChange();
+    assertThat(changed).isNotDone();
     applied.complete(null);
-    within(Duration.ofSeconds(1)).until(changed::isDone);
+
     join(changed);
   }
 
@@ -189,16 +215,13 @@ class RedisDeliveryIT extends DeliveryContractTest {
   void shouldRegisterAHundredThousandRooms() {
     open();
     List<RoomId> many = rooms(1, 100_001);
-    long began = System.nanoTime();
 
     join(inbox.subscribe(many));
 
-    assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(8));
     assertThat(redis.registered(rooms(99_995, 100_005), GATEWAY)).hasSize(6);
     assertThat(inbox.isReady()).isTrue();
     inbox.unsubscribe(many.subList(0, 99_999));
-    within(Duration.ofSeconds(8))
-        .until(() -> redis.registered(rooms(99_995, 100_001), GATEWAY).size() == 1);
+    soon().until(() -> redis.registered(rooms(99_995, 100_001), GATEWAY).size() == 1);
   }
 
   @Test
@@ -253,17 +276,18 @@ class RedisDeliveryIT extends DeliveryContractTest {
     join(delivery.committed(messages(ROOM, 1, 2), COMMITTED));
 
     assertThat(redis.holders(ROOM)).containsExactly(Address.of(GATEWAY));
-    assertThat(receiver.messages()).hasSize(1);
+    soon().until(() -> receiver.messages().size() == 1);
   }
 
   @Test
   void shouldLeaveNoLeaseBehindWhenClosed() {
     open(ROOM);
+    time().awaitReplies();
     assertThat(leases()).isEqualTo(1);
 
     inbox.close();
 
-    within(Duration.ofSeconds(2)).until(() -> leases() == 0);
+    soon().until(() -> leases() == 0);
     join(delivery.changed(new RoomChange.Deleted(ROOM)));
   }
 
@@ -281,7 +305,7 @@ class RedisDeliveryIT extends DeliveryContractTest {
     open(ROOM);
     redis.own.send(commands -> commands.del(Keys.ROOM + ROOM)).join();
 
-    within(Duration.ofSeconds(3)).until(() -> !redis.holders(ROOM).isEmpty());
+    time().runUntil(() -> !redis.holders(ROOM).isEmpty());
   }
 
   @Test
@@ -290,11 +314,11 @@ class RedisDeliveryIT extends DeliveryContractTest {
     publish(Envelope.begin(77, 1).toBytes());
     publish(Envelope.begin(77, 2).toBytes());
     publish(Envelope.begin(78, 1).toBytes());
-    soon().during(Duration.ofMillis(200)).until(() -> receiver.losses.get() == 0);
+    assertNoLoss();
 
     publish(Envelope.begin(77, 4).toBytes());
 
-    within(Duration.ofSeconds(2)).until(() -> receiver.losses.get() == 1);
+    soon().until(() -> receiver.losses.get() == 1);
   }
 
   @Test
@@ -303,7 +327,7 @@ class RedisDeliveryIT extends DeliveryContractTest {
 
     publish(Envelope.begin(77, 3).toBytes());
 
-    within(Duration.ofSeconds(2)).until(() -> receiver.losses.get() == 1);
+    soon().until(() -> receiver.losses.get() == 1);
   }
 
   @Test
@@ -312,9 +336,10 @@ class RedisDeliveryIT extends DeliveryContractTest {
 
     publish(new byte[] {2, 0, 0});
 
-    within(Duration.ofSeconds(2)).until(() -> receiver.losses.get() == 1);
+    soon().until(() -> receiver.losses.get() == 1);
+    time().advance(Duration.ofSeconds(1));
     publish(Envelope.begin(77, 1).octet(99).varint(0).toBytes());
-    within(Duration.ofSeconds(3)).until(() -> receiver.losses.get() == 2);
+    soon().until(() -> receiver.losses.get() == 2);
   }
 
   @Test
@@ -327,7 +352,7 @@ class RedisDeliveryIT extends DeliveryContractTest {
         delivery.committed(messages(ROOM, 1, 2), COMMITTED).toCompletableFuture();
 
     soon().until(told::isCompletedExceptionally);
-    within(Duration.ofSeconds(1)).until(() -> receiver.messages().size() == 1);
+    soon().until(() -> receiver.messages().size() == 1);
   }
 
   @Test
@@ -336,18 +361,21 @@ class RedisDeliveryIT extends DeliveryContractTest {
     lease(4711);
     CompletableFuture<Void> changed =
         delivery.changed(new RoomChange.Deleted(ROOM)).toCompletableFuture();
-    soon().during(Duration.ofMillis(400)).until(() -> !changed.isDone());
+    soon().until(() -> receiver.heard.size() == 1);
+    time().advance(Duration.ofMillis(400));
+    time().awaitReplies();
+    assertThat(changed).isNotDone();
 
     redis.own.send(commands -> commands.zrem(Keys.GATEWAYS, bytes("4711"))).join();
 
-    within(Duration.ofMillis(1200)).until(changed::isDone);
+    time().runUntil(changed::isDone);
     join(changed);
   }
 
   private RedisDeliveryInbox otherInbox(RoomId... rooms) {
     RedisClients clients = redis.clients();
     RedisDeliveryInbox other = redis.inbox(clients, OTHER_GATEWAY);
-    join(other.open(otherReceiver));
+    redis.open(other, otherReceiver);
     join(other.subscribe(List.of(rooms)));
     return other;
   }

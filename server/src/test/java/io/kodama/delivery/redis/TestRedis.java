@@ -1,11 +1,12 @@
 package io.kodama.delivery.redis;
 
-import static io.kodama.delivery.Soon.within;
+import static io.kodama.delivery.Soon.soon;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.kodama.delivery.DeliveryInbox;
 import io.kodama.local.RedisServer;
 import io.kodama.message.RoomId;
+import io.kodama.redis.ManualTime;
 import io.kodama.redis.RedisClients;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,11 +16,16 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** A Redis for one test class, and a way of its own to look into it. */
 final class TestRedis implements AutoCloseable {
 
+  /** So long that no lease expires in real time. */
+  static final Duration LEASE = Duration.ofHours(1);
+
+  final ManualTime time = new ManualTime();
   final RedisServer server;
   final RedisClients own;
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
@@ -27,23 +33,37 @@ final class TestRedis implements AutoCloseable {
   TestRedis(Path folder) {
     server = RedisServer.temporary(folder);
     server.start();
-    own = RedisClients.connect(server.uri());
+    own = time.connect(server.uri());
   }
 
   /** Another process' way to it, closed at the end of the test. */
   RedisClients clients() {
-    return closing(RedisClients.connect(server.uri()));
+    return closing(time.connect(server.uri()));
   }
 
   RedisDelivery delivery(RedisClients clients) {
-    return closing(new RedisDelivery(clients));
+    RedisDelivery delivery = closing(new RedisDelivery(clients));
+    soon().until(delivery::receivesReplies);
+    return delivery;
   }
 
   RedisDeliveryInbox inbox(RedisClients clients, String gatewayId) {
-    return closing(new RedisDeliveryInbox(clients, gatewayId));
+    return closing(new RedisDeliveryInbox(clients, gatewayId, LEASE));
   }
 
-  private <T extends AutoCloseable> T closing(T one) {
+  void open(DeliveryInbox inbox, DeliveryInbox.Receiver receiver) {
+    CompletableFuture<Void> opened = inbox.open(receiver).toCompletableFuture();
+    time.runUntil(opened::isDone);
+    opened.join();
+  }
+
+  /** Returns the number of connections that are subscribed to the channel of a gateway. */
+  long listeners(String gatewayId) {
+    String channel = Keys.gateway(Address.of(gatewayId));
+    return own.send(commands -> commands.pubsubNumsub(channel)).join().getOrDefault(channel, 0L);
+  }
+
+  <T extends AutoCloseable> T closing(T one) {
     open.push(one);
     return one;
   }
@@ -57,7 +77,9 @@ final class TestRedis implements AutoCloseable {
     if (!server.isRunning()) {
       server.start();
     }
-    within(Duration.ofSeconds(10)).until(own::isReady);
+    time.runUntil(own::isReady);
+    time.awaitReplies();
+    soon().until(() -> own.send(commands -> commands.pubsubChannels()).join().isEmpty());
     flush();
   }
 
@@ -98,9 +120,8 @@ final class TestRedis implements AutoCloseable {
   }
 
   /** Waits until the inbox can be relied on. */
-  static void awaitReady(DeliveryInbox... inboxes) {
-    within(Duration.ofSeconds(15))
-        .until(() -> Arrays.stream(inboxes).allMatch(DeliveryInbox::isReady));
+  void awaitReady(DeliveryInbox... inboxes) {
+    time.runUntil(() -> Arrays.stream(inboxes).allMatch(DeliveryInbox::isReady));
   }
 
   @Override

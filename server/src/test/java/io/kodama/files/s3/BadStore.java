@@ -37,7 +37,7 @@ public final class BadStore implements AutoCloseable {
           .getBytes(StandardCharsets.US_ASCII);
 
   private final int store;
-  private final ServerSocket listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+  private final ServerSocket listening = new ServerSocket(0, 512, InetAddress.getLoopbackAddress());
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private final AtomicInteger waiting = new AtomicInteger();
   private volatile Day today = new Day.Good();

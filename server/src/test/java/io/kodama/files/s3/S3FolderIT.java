@@ -7,9 +7,11 @@ import io.kodama.telemetry.Metrics;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("system")
 class S3FolderIT {
 
   @TempDir private Path drafts;

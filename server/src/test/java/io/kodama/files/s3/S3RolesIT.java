@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * IAM roles with the SDK's providers and a real store. System properties, which the SDK prefers to
  * environment variables, point every credentials endpoint at a loopback port.
  */
+@Tag("system")
 class S3RolesIT {
 
   private static final FileId ID = new FileId(7);

@@ -77,7 +77,7 @@ public final class TestStore {
         "",
         true,
         checksums,
-        Duration.ofSeconds(10),
+        Duration.ofSeconds(60),
         Optional.of(endpoint),
         drafts,
         true);

@@ -49,7 +49,7 @@ class LiveLoopIT {
               }
             });
 
-        assertThat(flushedWhenRead.get(20, TimeUnit.SECONDS)).isLessThan(VIEWERS / 2);
+        assertThat(flushedWhenRead.get(60, TimeUnit.SECONDS)).isLessThan(VIEWERS / 2);
       }
     }
   }

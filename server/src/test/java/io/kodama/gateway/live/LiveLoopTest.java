@@ -10,35 +10,37 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
-/** On a loop whose clock is moved by hand, while sockets take real time. */
+/** Runs on simulated time, in which flushing a socket takes 50 microseconds. */
 class LiveLoopTest {
 
   private static final int VIEWERS = 320;
   private static final long STEP_NANOS = 10_000;
 
   private final EmbeddedChannel clock = new EmbeddedChannel();
+  private long nanos;
   private int flushed;
 
   @Test
   void shouldPauseWithinARoundWhileMessagesFlow() {
-    assertThat(pausesOfARound(System::nanoTime))
-        .isBetween(Duration.ofMillis(40), Duration.ofMillis(51));
+    assertThat(pausesOfARound(() -> nanos)).isBetween(Duration.ofMillis(40), Duration.ofMillis(51));
   }
 
   @Test
   void shouldNotPauseWithinARoundWhereNoMessagesFlow() {
-    assertThat(pausesOfARound(Idle::lastWriteNanos)).isLessThan(Duration.ofMillis(1));
+    assertThat(pausesOfARound(() -> nanos - TimeUnit.HOURS.toNanos(1)))
+        .isLessThan(Duration.ofMillis(1));
   }
 
   private Duration pausesOfARound(LongSupplier lastMessage) {
     clock.freezeTime();
-    LiveLoop loop = new LiveLoop(clock.eventLoop(), lastMessage, _ -> {});
+    LiveLoop loop = new LiveLoop(clock.eventLoop(), lastMessage, _ -> {}, () -> nanos);
     for (int i = 0; i < VIEWERS; i++) {
       loop.flushSoon(new Viewer(new Idle(slowSocket()), loop, 1 << 20));
     }
     long paused = 0;
     for (clock.runPendingTasks(); flushed < VIEWERS; clock.runPendingTasks()) {
       clock.advanceTimeBy(STEP_NANOS, TimeUnit.NANOSECONDS);
+      nanos += STEP_NANOS;
       paused += STEP_NANOS;
     }
     return Duration.ofNanos(paused);
@@ -50,10 +52,7 @@ class LiveLoopTest {
           @Override
           public void flush(ChannelHandlerContext context) {
             flushed++;
-            long until = System.nanoTime() + TimeUnit.MICROSECONDS.toNanos(50);
-            while (System.nanoTime() - until < 0) {
-              Thread.onSpinWait();
-            }
+            nanos += TimeUnit.MICROSECONDS.toNanos(50);
           }
         });
   }

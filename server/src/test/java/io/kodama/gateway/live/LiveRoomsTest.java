@@ -1,14 +1,15 @@
 package io.kodama.gateway.live;
 
-import static io.kodama.delivery.Soon.soon;
 import static io.kodama.live.Events.ROOM;
 import static io.kodama.live.Events.last;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.kodama.live.LiveBus;
 import io.kodama.live.LiveEvent;
 import io.kodama.message.RoomId;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +24,8 @@ class LiveRoomsTest {
   private static final RoomId SLOW = new RoomId(8);
 
   private final SlowBus bus = new SlowBus();
-  private final LiveRooms rooms = new LiveRooms(bus, LiveRoomTest.LIMITS, InstantSource.system());
+  private final LiveRooms rooms =
+      new LiveRooms(bus, LiveRoomTest.LIMITS, Duration.ofDays(1), InstantSource.system());
 
   /** Says at once how a room stands, but for one, which holds up the others. */
   private static final class SlowBus implements LiveBus {
@@ -90,7 +92,7 @@ class LiveRoomsTest {
 
   private static Thread startAndWait(Runnable task) {
     Thread thread = Thread.ofPlatform().start(task);
-    soon().until(() -> thread.getState() == Thread.State.WAITING);
+    await().until(() -> thread.getState() == Thread.State.WAITING);
     return thread;
   }
 

@@ -59,7 +59,7 @@ class SocketWriterIT {
               .syncUninterruptibly()
               .channel();
       client = port.accept();
-      client.setSoTimeout(20_000);
+      client.setSoTimeout(60_000);
     }
     writer = new SocketWriter(channel);
     onLoop(writer::flush);

@@ -1,13 +1,15 @@
 package io.kodama.ids.redis;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.ids.NodeNumber;
 import io.kodama.local.RedisServer;
+import io.kodama.redis.ManualTime;
 import io.kodama.redis.RedisClients;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,19 +29,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Requires(Program.REDIS)
 class RedisNodeNumberIT {
 
   private static final String SINCE = "kodama:ids:since";
 
-  /** The usual times, but for patience. */
-  private static final RedisNodeNumber.Timing TIMING =
-      new RedisNodeNumber.Timing(
-          Duration.ofMinutes(30),
-          Duration.ofHours(1),
-          Duration.ofMinutes(1),
-          Duration.ofMinutes(1),
-          Duration.ofSeconds(5),
-          Duration.ofMillis(300));
+  private static final ManualTime TIME = new ManualTime();
 
   @TempDir private static Path folder;
   private static RedisServer server;
@@ -52,7 +47,7 @@ class RedisNodeNumberIT {
   static void start() {
     server = RedisServer.temporary(folder);
     server.start();
-    redis = RedisClients.connect(server.uri());
+    redis = TIME.connect(server.uri());
   }
 
   @AfterAll
@@ -61,7 +56,7 @@ class RedisNodeNumberIT {
     server.close();
   }
 
-  /** Both clocks of a process: real ones, that can be moved ahead. */
+  /** The monotonic clock and the wall clock of a process. Only the test moves them. */
   private static final class SteppedClock {
     private final AtomicLong nanos = new AtomicLong();
     private final AtomicLong millis = new AtomicLong();
@@ -72,18 +67,18 @@ class RedisNodeNumberIT {
     }
 
     long nanoTime() {
-      return System.nanoTime() + nanos.get();
+      return nanos.get();
     }
 
     Instant instant() {
-      return Instant.now().plusMillis(millis.get());
+      return Instant.ofEpochMilli(millis.get());
     }
   }
 
   /** A Redis that has not been emptied for long. */
   @BeforeEach
   void settle() {
-    await().atMost(10, SECONDS).until(redis::isReady);
+    TIME.runUntil(redis::isReady);
     flush();
     set(SINCE, "0");
   }
@@ -94,6 +89,7 @@ class RedisNodeNumberIT {
     for (AutoCloseable one : open) {
       one.close();
     }
+    TIME.awaitReplies();
   }
 
   @Test
@@ -109,27 +105,29 @@ class RedisNodeNumberIT {
   @Test
   void shouldLeaveANumberUnusedForAWhileThatComesFromAnEmptyRedis() {
     flush();
-    RedisNodeNumber node = take("first");
+    RedisNodeNumber node = take("first", Duration.ZERO);
 
-    await().during(Duration.ofMillis(700)).until(() -> !node.isReady());
+    confirmTwice();
+    assertThat(node.isReady()).isFalse();
     assertThatThrownBy(node::current).isInstanceOf(IllegalStateException.class);
     clock.pass(Duration.ofSeconds(5));
 
-    await().atMost(5, SECONDS).until(node::isReady);
+    TIME.runUntil(node::isReady);
   }
 
   @Test
   void shouldBeginAgainWhenTheEntryIsLostBeforeTheNumberWasUsed() {
     flush();
     RedisNodeNumber node = take("first");
-    await().atMost(5, SECONDS).until(() -> !entries().isEmpty());
+    awaitClaim();
     Map<String, String> first = entries();
     flush();
     clock.pass(Duration.ofSeconds(5));
 
-    await().atMost(5, SECONDS).until(() -> !entries().isEmpty());
+    awaitClaim();
     assertThat(entries()).isNotEqualTo(first);
-    await().during(Duration.ofMillis(700)).until(() -> !node.isReady());
+    confirmTwice();
+    assertThat(node.isReady()).isFalse();
   }
 
   @Test
@@ -140,15 +138,19 @@ class RedisNodeNumberIT {
     NodeNumber.Right others = other.current();
 
     flush();
+    // Placeholders keep the new process from picking one of the two numbers at random.
+    set(key(ones), "placeholder");
+    set(key(others), "placeholder");
     RedisNodeNumber late = take("late");
+    redis.send(commands -> commands.del(key(ones), key(others))).join();
 
-    await().atMost(5, SECONDS).until(() -> entries().size() == 3);
+    TIME.runUntil(() -> entries().size() == 3);
     assertThat(one.current()).isSameAs(ones);
     assertThat(other.current()).isSameAs(others);
     assertThat(entries().get(key(ones))).startsWith("one ");
     assertThat(entries().get(key(others))).startsWith("other ");
     clock.pass(Duration.ofSeconds(5));
-    await().atMost(5, SECONDS).until(late::isReady);
+    TIME.runUntil(late::isReady);
     assertThat(late.current().number()).isNotIn(ones.number(), others.number());
   }
 
@@ -160,33 +162,36 @@ class RedisNodeNumberIT {
 
     set(key, "another 1");
 
-    await().atMost(5, SECONDS).until(() -> !before.isHeld());
-    await().atMost(5, SECONDS).until(node::isReady);
+    TIME.runUntil(() -> !before.isHeld());
+    TIME.runUntil(node::isReady);
     assertThat(node.current().number()).isNotEqualTo(before.number());
     assertThat(entries().get(key)).isEqualTo("another 1");
   }
 
   @Test
   void shouldGoOnWhileRedisIsAwayUntilTheRightEnds() {
-    RedisNodeNumber node = take("one");
+    RedisNodeNumber node = take("one", Duration.ZERO);
+    TIME.runUntil(node::isReady);
     NodeNumber.Right before = node.current();
-    server.kill();
+    TIME.whileKilled(
+        server,
+        () -> {
+          TIME.runOnce();
 
-    clock.pass(Duration.ofMinutes(29));
-    assertThat(node.current()).isSameAs(before);
-    clock.pass(Duration.ofMinutes(2));
+          clock.pass(Duration.ofMinutes(29));
+          assertThat(node.current()).isSameAs(before);
+          clock.pass(Duration.ofMinutes(2));
 
-    assertThat(node.isReady()).isFalse();
-    assertThatThrownBy(node::current)
-        .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("no node number");
+          assertThat(node.isReady()).isFalse();
+          assertThatThrownBy(node::current)
+              .isInstanceOf(IllegalStateException.class)
+              .hasMessageContaining("no node number");
+        });
 
-    server.start();
-    await().atMost(10, SECONDS).until(redis::isReady);
-    await().atMost(5, SECONDS).until(() -> !entries().isEmpty());
+    awaitClaim();
     assertThat(node.isReady()).as("a Redis that was just emptied").isFalse();
     clock.pass(Duration.ofSeconds(5));
-    await().atMost(5, SECONDS).until(node::isReady);
+    TIME.runUntil(node::isReady);
     assertThat(before.isHeld()).isFalse();
   }
 
@@ -199,8 +204,9 @@ class RedisNodeNumberIT {
     clock.pass(Duration.ofMinutes(31));
     server.resume();
 
-    await().atMost(5, SECONDS).until(() -> !entries().isEmpty());
-    await().during(Duration.ofMillis(700)).until(() -> !node.isReady());
+    awaitClaim();
+    confirmTwice();
+    assertThat(node.isReady()).isFalse();
     assertThat(before.isHeld()).isFalse();
   }
 
@@ -212,7 +218,7 @@ class RedisNodeNumberIT {
     clock.pass(Duration.ofMinutes(31));
 
     assertThat(before.isHeld()).isFalse();
-    await().atMost(5, SECONDS).until(node::isReady);
+    TIME.runUntil(node::isReady);
     assertThat(node.current()).isNotSameAs(before);
     assertThat(node.current().number())
         .as("its entry stood, so nobody else had the number")
@@ -236,7 +242,7 @@ class RedisNodeNumberIT {
       all.put("kodama:ids:node:" + number, bytes("other"));
     }
     redis.send(commands -> commands.mset(all)).join();
-    RedisNodeNumber node = take("one");
+    RedisNodeNumber node = take("one", Duration.ZERO);
 
     assertThatThrownBy(node::current)
         .isInstanceOf(IllegalStateException.class)
@@ -244,7 +250,7 @@ class RedisNodeNumberIT {
     assertThat(node.isReady()).isFalse();
     redis.send(commands -> commands.del("kodama:ids:node:700")).join();
 
-    await().atMost(5, SECONDS).until(node::isReady);
+    TIME.runUntil(node::isReady);
     assertThat(node.current().number()).isEqualTo(700);
   }
 
@@ -252,42 +258,71 @@ class RedisNodeNumberIT {
   void shouldLetANumberRestThatWasGivenUp() {
     RedisNodeNumber node = take("one");
     NodeNumber.Right right = node.current();
-    await().atMost(5, SECONDS).until(() -> millisLeft(key(right)) > 3_000_000);
+    TIME.runUntil(() -> millisLeft(key(right)) > 3_000_000);
 
     node.close();
 
     assertThat(right.isHeld()).isFalse();
     assertThatThrownBy(node::current).isInstanceOf(IllegalStateException.class);
-    await().atMost(5, SECONDS).until(() -> millisLeft(key(right)) <= 60_000);
+    TIME.runUntil(() -> millisLeft(key(right)) <= 60_000);
     assertThat(millisLeft(key(right))).isGreaterThan(50_000);
   }
 
   @Test
   void shouldWakeWhoWaitsWhenClosed() {
     flush();
-    RedisNodeNumber node =
-        register(
-            new RedisNodeNumber(
-                redis, "one", RedisNodeNumber.Timing.USUAL, clock::nanoTime, clock::instant));
+    RedisNodeNumber node = take("one", Duration.ofHours(1));
     CompletableFuture<NodeNumber.Right> waiting = new CompletableFuture<>();
-    Thread.ofVirtual()
-        .start(
-            () -> {
-              try {
-                waiting.complete(node.current());
-              } catch (IllegalStateException e) {
-                waiting.completeExceptionally(e);
-              }
-            });
-    await().atMost(5, SECONDS).until(() -> !entries().isEmpty());
+    Thread waiter =
+        Thread.ofPlatform()
+            .daemon()
+            .start(
+                () -> {
+                  try {
+                    waiting.complete(node.current());
+                  } catch (IllegalStateException e) {
+                    waiting.completeExceptionally(e);
+                  }
+                });
+    awaitClaim();
+    await().until(() -> waiter.getState() == Thread.State.TIMED_WAITING);
 
     node.close();
 
-    await().atMost(2, SECONDS).until(waiting::isCompletedExceptionally);
+    TIME.runUntil(waiting::isCompletedExceptionally);
   }
 
   private RedisNodeNumber take(String owner) {
-    return register(new RedisNodeNumber(redis, owner, TIMING, clock::nanoTime, clock::instant));
+    return take(owner, Duration.ofSeconds(60));
+  }
+
+  /** Starts a process with the usual timing, except for how long {@code current()} waits. */
+  private RedisNodeNumber take(String owner, Duration patience) {
+    RedisNodeNumber.Timing usual = RedisNodeNumber.Timing.USUAL;
+    RedisNodeNumber.Timing timing =
+        new RedisNodeNumber.Timing(
+            usual.validity(),
+            usual.life(),
+            usual.rest(),
+            usual.settled(),
+            usual.quarantine(),
+            patience);
+    RedisNodeNumber node =
+        register(new RedisNodeNumber(redis, owner, timing, clock::nanoTime, clock::instant));
+    TIME.awaitReplies();
+    return node;
+  }
+
+  private void awaitClaim() {
+    TIME.runUntil(() -> !entries().isEmpty());
+    TIME.awaitReplies();
+  }
+
+  private static void confirmTwice() {
+    for (int i = 0; i < 2; i++) {
+      TIME.runOnce();
+      TIME.awaitReplies();
+    }
   }
 
   private RedisNodeNumber register(RedisNodeNumber node) {

@@ -3,6 +3,7 @@ package io.kodama.ingest.memory;
 import static io.kodama.ingest.Drafts.drafts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.config.IngestConfig;
 import io.kodama.ingest.IngestBatch;
 import io.kodama.ingest.IngestContractTest;
 import io.kodama.ingest.IngestLog;
@@ -17,8 +18,8 @@ import org.junit.jupiter.api.Test;
 
 class MemoryIngestTest extends IngestContractTest {
 
-  private final Metrics metrics = new Metrics();
-  private final MemoryIngestLog log = new MemoryIngestLog(CONFIG, metrics);
+  private Metrics metrics = new Metrics();
+  private MemoryIngestLog log = new MemoryIngestLog(CONFIG, metrics);
 
   @AfterEach
   void close() {
@@ -34,6 +35,13 @@ class MemoryIngestTest extends IngestContractTest {
   @Override
   protected IngestSource source() {
     return log;
+  }
+
+  @Override
+  protected void reopen(IngestConfig config) {
+    close();
+    metrics = new Metrics();
+    log = new MemoryIngestLog(config, metrics);
   }
 
   @Override

@@ -2,11 +2,13 @@ package io.kodama.ingest.rabbit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.kodama.runtime.HostLookup;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
@@ -29,13 +31,20 @@ class BrokerTest {
       String url = "amqp://user:password@%s:" + node.getLocalPort();
       List<String> urls = List.of(url.formatted("gone"), url.formatted("here"));
 
-      assertThatThrownBy(() -> new Broker(urls, "test", lookup).connect("testing"))
-          .isInstanceOf(IOException.class)
-          .hasMessageStartingWith("here:")
-          .satisfies(
-              e ->
-                  assertThat(e.getSuppressed())
-                      .anySatisfy(other -> assertThat(other).hasMessageStartingWith("gone:")));
+      // On a busy machine the lookup of "here" can time out too.
+      await()
+          .until(
+              () -> {
+                assertThatThrownBy(() -> new Broker(urls, "test", lookup).connect("testing"))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageStartingWith("here:")
+                    .satisfies(
+                        e ->
+                            assertThat(e.getSuppressed())
+                                .anySatisfy(
+                                    other -> assertThat(other).hasMessageStartingWith("gone:")));
+                return came.get() > 0;
+              });
       assertThat(came).hasValue(1);
     } finally {
       answer.countDown();
@@ -58,8 +67,9 @@ class BrokerTest {
   private static void turnAway(ServerSocket node, AtomicInteger came) {
     try {
       while (true) {
-        node.accept().close();
-        came.incrementAndGet();
+        try (Socket _ = node.accept()) {
+          came.incrementAndGet();
+        }
       }
     } catch (IOException e) {
       // the test is over

@@ -6,16 +6,21 @@ import io.kodama.config.IngestConfig;
 import io.kodama.local.Epmd;
 import io.kodama.local.RabbitNode;
 import io.kodama.telemetry.Metrics;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster of three, of which any one may die. */
+@Tag("system")
+@Requires(Program.RABBITMQ)
 class RabbitClusterIT {
 
   /** As many as nodes, each of which leads one of the queues: any one that dies was a leader. */
@@ -57,7 +62,7 @@ class RabbitClusterIT {
     RabbitIngestLog log = RabbitIngestLog.connect(urls, CONFIG, 8, "test", _ -> {}, metrics);
     try (Traffic traffic = new Traffic(log, 6)) {
       traffic.work();
-      traffic.flow(Duration.ofSeconds(1));
+      traffic.flow(1000);
       nodes.get(0).kill();
       traffic.flow(1000);
       traffic.endAndCheck();

@@ -15,45 +15,39 @@ import io.kodama.ingest.Receipt;
 import io.kodama.message.Draft;
 import io.kodama.message.RoomId;
 import io.kodama.telemetry.Metrics;
-import java.nio.file.Path;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What holds when the broker or the network does not. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("system")
+@Requires(Program.RABBITMQ)
 class RabbitFaultsIT {
 
   private static final int PARTITIONS = 2;
   private static final RoomId ROOM = Drafts.roomOf(0, PARTITIONS);
-  private static final Duration TIMEOUT = Duration.ofSeconds(40);
-  private static final Duration PATIENCE = Duration.ofSeconds(45);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  private TestBroker broker;
+  private final TestBroker broker = TestBroker.shared();
+
+  /** How far the clock of the log is ahead of the system clock. */
+  private final AtomicLong skippedNanos = new AtomicLong();
+
   private Relay relay;
   private Metrics metrics;
   private RabbitIngestLog log;
-
-  @BeforeAll
-  void startBroker(@TempDir Path folder) {
-    broker = new TestBroker(folder);
-  }
-
-  @AfterAll
-  void stopBroker() {
-    broker.close();
-  }
 
   @BeforeEach
   void prepare() throws Exception {
@@ -65,6 +59,8 @@ class RabbitFaultsIT {
 
   @AfterEach
   void close() {
+    broker.node().resume();
+    broker.node().start();
     log.close();
     metrics.close();
     relay.close();
@@ -78,8 +74,9 @@ class RabbitFaultsIT {
         traffic.flow(200);
         relay.cut();
         traffic.flow(200);
+        int dropped = relay.droppedConfirms();
         relay.loseAnswers();
-        traffic.jam();
+        await().until(() -> relay.droppedConfirms() > dropped);
         relay.restore();
       }
       traffic.endAndCheck();
@@ -89,13 +86,11 @@ class RabbitFaultsIT {
 
   @Test
   void shouldLoseNothingAndKeepOrderWhenTheBrokerIsKilled() throws Exception {
+    broker.flushQueueDirectory();
     try (Traffic traffic = new Traffic(log, 4)) {
-      // A new quorum queue is remembered over a kill when RabbitMQ's table of them has rested for
-      // half a second (ra_directory, auto_save); on a busy machine that takes its time.
-      traffic.flow(Duration.ofSeconds(4));
+      traffic.flow(1000);
       broker.node().kill();
-      traffic.jam();
-      assertThat(log.isReady()).isFalse();
+      await().until(() -> !log.isReady());
 
       broker.node().start();
       traffic.work();
@@ -108,20 +103,39 @@ class RabbitFaultsIT {
 
   @Test
   void shouldAnswerBusyInTimeWhileTheBrokerIsAwayAndKeepTheOrderOfWhatItTook() throws Exception {
-    reconnect(Duration.ofSeconds(1));
     broker.node().pause();
-    long began = System.nanoTime();
     List<CompletableFuture<Receipt>> busy = append(0, 50);
+    assertThat(busy).noneMatch(CompletableFuture::isDone);
 
+    skippedNanos.addAndGet(TIMEOUT.toNanos());
     assertThat(busy).allSatisfy(r -> assertThat(join(r)).isInstanceOf(Receipt.Busy.class));
-    assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(2));
-    await().atMost(PATIENCE).until(() -> !log.isReady());
+    // The confirm timeout starts when the frame is published, which may have been after that.
+    await()
+        .until(
+            () -> {
+              skippedNanos.addAndGet(TIMEOUT.toNanos());
+              return !log.isReady();
+            });
+
     broker.node().resume();
 
-    await().atMost(PATIENCE).until(log::isReady);
+    await().until(log::isReady);
+    awaitEmptyWindow();
     CompletableFuture<Receipt> later = append(50, 51).getFirst();
     assertThat(join(later)).isEqualTo(new Receipt.Durable());
     assertThat(firstReadings(51)).isEqualTo(drafts(ROOM, 0, 51));
+  }
+
+  @Test
+  @Tag("long")
+  void shouldAnswerBusyWithinASecondOfTheReceiptTimeout() {
+    reconnect(Duration.ofSeconds(1));
+    broker.node().pause();
+    long began = System.nanoTime();
+
+    assertThat(append(0, 50)).allSatisfy(r -> assertThat(join(r)).isInstanceOf(Receipt.Busy.class));
+
+    assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(2));
   }
 
   @Test
@@ -135,7 +149,13 @@ class RabbitFaultsIT {
       IngestBatch held = reader.take(3, PATIENCE);
       relay.cut();
 
-      assertThatThrownBy(() -> reader.take(1, PATIENCE)).isInstanceOf(ReaderClosedException.class);
+      // Prefetched frames can still be taken until the reader notices the loss.
+      await()
+          .pollInSameThread()
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(() -> reader.take(1, Duration.ZERO))
+                      .isInstanceOf(ReaderClosedException.class));
       assertThatThrownBy(() -> held.settle(List.of())).isInstanceOf(ReaderClosedException.class);
       assertThat(settled.drafts()).isEqualTo(drafts(ROOM, 0, settled.drafts().size()));
     }
@@ -170,7 +190,8 @@ class RabbitFaultsIT {
       join(append(0, 1).getFirst());
       assertThat(first.take(1, PATIENCE).drafts()).isEqualTo(drafts(ROOM, 0, 1));
       join(append(1, 2).getFirst());
-      assertThat(second.take(1, Duration.ofMillis(300)).drafts()).isEmpty();
+      assertThat(first.take(1, PATIENCE).drafts()).isEqualTo(drafts(ROOM, 1, 2));
+      assertThat(second.take(1, Duration.ZERO).drafts()).isEmpty();
 
       first.close();
 
@@ -185,20 +206,21 @@ class RabbitFaultsIT {
 
   @Test
   void shouldBeBusyWhileTheBrokerIsShortOfMemory() throws Exception {
-    reconnect(Duration.ofSeconds(1));
     broker.node().control("set_vm_memory_high_watermark", "absolute", "1");
-    List<CompletableFuture<Receipt>> receipts = append(0, 5);
+    try {
+      List<CompletableFuture<Receipt>> receipts = append(0, 5);
+      await().until(() -> !log.isReady());
 
-    assertThat(receipts).allSatisfy(r -> assertThat(join(r)).isInstanceOf(Receipt.Busy.class));
-    assertThat(log.isReady()).isFalse();
-    broker.node().control("set_vm_memory_high_watermark", "absolute", "1GB");
+      skippedNanos.addAndGet(TIMEOUT.toNanos());
+      assertThat(receipts).allSatisfy(r -> assertThat(join(r)).isInstanceOf(Receipt.Busy.class));
+      assertThat(log.isReady()).isFalse();
+    } finally {
+      broker.node().control("set_vm_memory_high_watermark", "absolute", "1GB");
+    }
 
-    await().atMost(PATIENCE).until(log::isReady);
-    // As a client does: a broker that has just come round may need more than the second it is
-    // given.
-    await()
-        .atMost(PATIENCE)
-        .until(() -> join(append(5, 6).getFirst()), new Receipt.Durable()::equals);
+    await().until(log::isReady);
+    awaitEmptyWindow();
+    assertThat(join(append(5, 6).getFirst())).isEqualTo(new Receipt.Durable());
     assertThat(firstReadings(6)).isEqualTo(drafts(ROOM, 0, 6));
   }
 
@@ -207,7 +229,7 @@ class RabbitFaultsIT {
     broker.node().control("set_policy", "narrow", "^kodama", "{\"max-length\":2}");
     try {
       List<CompletableFuture<Receipt>> receipts = append(0, 500);
-      await().atMost(PATIENCE).until(() -> receipts.getFirst().isDone());
+      await().until(() -> receipts.getFirst().isDone() && relay.hasSeenRejection());
       assertThat(receipts.getLast()).isNotDone();
 
       assertThat(firstReadings(500)).isEqualTo(drafts(ROOM, 0, 500));
@@ -252,7 +274,7 @@ class RabbitFaultsIT {
         new Publisher(
             new Broker(List.of(broker.uri()), "faulty"),
             new Topology(PARTITIONS),
-            config(Duration.ofSeconds(5)),
+            config(TIMEOUT),
             metrics,
             clock)) {
       publisher.start();
@@ -273,7 +295,18 @@ class RabbitFaultsIT {
 
   private RabbitIngestLog connect(Duration receiptTimeout) {
     return RabbitIngestLog.connect(
-        List.of(relay.via(broker.uri())), config(receiptTimeout), 4, "test", _ -> {}, metrics);
+        List.of(relay.via(broker.uri())),
+        config(receiptTimeout),
+        4,
+        "test",
+        _ -> {},
+        metrics,
+        () -> System.nanoTime() + skippedNanos.get());
+  }
+
+  /** Waits until expired drafts are confirmed. Until then the log rejects new drafts. */
+  private void awaitEmptyWindow() {
+    await().until(() -> metrics.scrape().contains("kodama_ingest_window_drafts 0.0"));
   }
 
   private static IngestConfig config(Duration receiptTimeout) {
@@ -296,7 +329,7 @@ class RabbitFaultsIT {
           IngestBatch batch = reader.take(100, Duration.ofMillis(200));
           batch.drafts().stream().filter(draft -> !read.contains(draft)).forEach(read::add);
           batch.settle(List.of());
-          if (!read.isEmpty() && batch.drafts().isEmpty() && number(read.getLast()) >= end - 1) {
+          if (!read.isEmpty() && number(read.getLast()) >= end - 1) {
             return read;
           }
         }

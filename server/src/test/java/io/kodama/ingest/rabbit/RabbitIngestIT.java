@@ -20,47 +20,33 @@ import io.kodama.message.Draft;
 import io.kodama.message.Refusal;
 import io.kodama.message.RoomId;
 import io.kodama.telemetry.Metrics;
-import java.nio.file.Path;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Requires(Program.RABBITMQ)
 class RabbitIngestIT extends IngestContractTest {
 
   /** A thread of the other adapter, which another test class of this JVM may hold open. */
   private static final String OF_THE_MEMORY_LOG = "ingest-timeouts";
 
-  private static final int PREFETCH = 32;
+  private static final int PREFETCH = 64;
 
-  private TestBroker broker;
+  private final TestBroker broker = TestBroker.shared();
   private Metrics metrics;
   private RabbitIngestLog log;
   private final List<Refused> told = new CopyOnWriteArrayList<>();
 
-  @BeforeAll
-  void startBroker(@TempDir Path folder) {
-    broker = new TestBroker(folder);
-  }
-
-  @AfterAll
-  void stopBroker() {
-    broker.close();
-  }
-
   @BeforeEach
   void connect() throws Exception {
     broker.empty(PARTITIONS);
-    told.clear();
+
     metrics = new Metrics();
     log = connect(CONFIG, metrics);
   }
@@ -80,6 +66,12 @@ class RabbitIngestIT extends IngestContractTest {
   @Override
   protected IngestSource source() {
     return log;
+  }
+
+  @Override
+  protected void reopen(IngestConfig config) {
+    log.close();
+    log = connect(config, metrics());
   }
 
   @Override
@@ -178,7 +170,13 @@ class RabbitIngestIT extends IngestContractTest {
   void shouldParkAnUnreadableFrameThatComesAlone() throws Exception {
     broker.publish("kodama.ingest.0", new byte[] {FrameCodec.VERSION, 50, 1});
     try (PartitionReader reader = log.open(0)) {
-      assertThat(reader.take(10, Duration.ofMillis(500)).drafts()).isEmpty();
+      await()
+          .pollInSameThread()
+          .until(
+              () -> {
+                assertThat(reader.take(10, Duration.ZERO).drafts()).isEmpty();
+                return metrics.scrape().contains("kodama_messages_parked_total 1.0");
+              });
       assertThat(broker.dead()).hasSize(1);
     }
     assertNothingLeft();
@@ -288,7 +286,6 @@ class RabbitIngestIT extends IngestContractTest {
     log.close();
 
     await()
-        .atMost(10, TimeUnit.SECONDS)
         .untilAsserted(
             () ->
                 assertThat(Thread.getAllStackTraces().keySet())
@@ -305,9 +302,13 @@ class RabbitIngestIT extends IngestContractTest {
     append(drafts(ROOM, 0, 3)).forEach(IngestContractTest::join);
     append(drafts(Drafts.roomOf(1, PARTITIONS), 3, 4)).forEach(IngestContractTest::join);
 
-    await()
-        .atMost(10, TimeUnit.SECONDS)
-        .untilAsserted(() -> assertThat(gauge("kodama_ingest_queue_frames")).isBetween(2.0, 4.0));
+    // A log samples the queue depth when it connects, and then every two seconds.
+    try (Metrics sampled = new Metrics();
+        RabbitIngestLog _ = connect(CONFIG, sampled)) {
+      await()
+          .untilAsserted(
+              () -> assertThat(gauge(sampled, "kodama_ingest_queue_frames")).isBetween(2.0, 4.0));
+    }
     try (PartitionReader reader = log.open(0)) {
       takeAll(reader, 3);
       assertThat(gauge("kodama_ingest_queue_drafts")).isEqualTo(3.0);
@@ -315,7 +316,8 @@ class RabbitIngestIT extends IngestContractTest {
     }
     assertThat(gauge("kodama_ingest_queue_drafts")).isZero();
     assertThat(gauge("kodama_ingest_window_drafts")).isZero();
-    assertThat(gauge("kodama_messages_accepted_total")).isEqualTo(4.0);
+    // A draft is counted after its receipt has completed.
+    await().untilAsserted(() -> assertThat(gauge("kodama_messages_accepted_total")).isEqualTo(4.0));
   }
 
   @Test
@@ -374,13 +376,11 @@ class RabbitIngestIT extends IngestContractTest {
     }
   }
 
-  private void assertNothingLeft() throws Exception {
-    try (PartitionReader reader = log.open(0)) {
-      assertThat(reader.take(10, Duration.ofMillis(300)).drafts()).isEmpty();
-    }
+  private double gauge(String name) {
+    return gauge(metrics, name);
   }
 
-  private double gauge(String name) {
+  private static double gauge(Metrics metrics, String name) {
     return metrics
         .scrape()
         .lines()

@@ -7,12 +7,22 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The network between a client and the broker, which can fail. */
 final class Relay implements AutoCloseable {
 
+  /** The payload size, class ID and method ID of an AMQP basic.ack frame. */
+  private static final String ACK = "\0\0\0\r\0<\0P";
+
+  /** The same for basic.nack. */
+  private static final String NACK = "\0\0\0\r\0<\0x";
+
+  private final AtomicInteger droppedConfirms = new AtomicInteger();
+  private volatile boolean rejected;
   private final ServerSocket server;
   private final int target;
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
@@ -38,6 +48,16 @@ final class Relay implements AutoCloseable {
   /** From now on what the broker answers is lost, until {@link #cut}. */
   void loseAnswers() {
     deaf = true;
+  }
+
+  /** Returns the number of dropped reads that contained a publisher confirm. */
+  int droppedConfirms() {
+    return droppedConfirms.get();
+  }
+
+  /** Returns whether the broker has rejected a published frame. */
+  boolean hasSeenRejection() {
+    return rejected;
   }
 
   /** Answers arrive again on new connections. */
@@ -83,8 +103,14 @@ final class Relay implements AutoCloseable {
       InputStream in = from.getInputStream();
       OutputStream out = to.getOutputStream();
       for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
+        String answer = answers ? new String(buffer, 0, n, StandardCharsets.ISO_8859_1) : "";
+        if (answer.contains(NACK)) {
+          rejected = true;
+        }
         if (!answers || !deaf) {
           out.write(buffer, 0, n);
+        } else if (answer.contains(ACK)) {
+          droppedConfirms.incrementAndGet();
         }
       }
     } catch (IOException e) {

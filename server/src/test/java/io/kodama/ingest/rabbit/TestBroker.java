@@ -5,13 +5,20 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.GetResponse;
 import io.kodama.local.RabbitNode;
+import io.kodama.runtime.FileTree;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A RabbitMQ of our own for one test class, and what tests ask of it behind the log's back. */
-final class TestBroker implements AutoCloseable {
+/**
+ * The RabbitMQ that the tests of one JVM share. A test that pauses, kills or reconfigures it must
+ * restore it.
+ */
+public final class TestBroker {
 
   /** A step on a channel of its own. */
   interface Step<T> {
@@ -20,16 +27,59 @@ final class TestBroker implements AutoCloseable {
 
   private final RabbitNode node;
 
-  TestBroker(Path folder) {
-    node = RabbitNode.temporary(folder);
-    node.start();
+  private TestBroker(RabbitNode node) {
+    this.node = node;
   }
 
-  RabbitNode node() {
+  private static final class Shared {
+    static final TestBroker BROKER = start();
+
+    private static TestBroker start() {
+      try {
+        Path folder = Files.createTempDirectory("kodama-test-rabbit");
+        RabbitNode node = RabbitNode.temporary(folder);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node, folder)));
+        node.start();
+        return new TestBroker(node);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    private static void stop(RabbitNode node, Path folder) {
+      node.kill();
+      node.close();
+      try {
+        FileTree.delete(folder);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  /** Returns the broker, which starts on first use and stops when the JVM exits. */
+  public static TestBroker shared() {
+    return Shared.BROKER;
+  }
+
+  /**
+   * Makes the existing quorum queues survive a kill. RabbitMQ saves its directory of them
+   * (ra_directory) only after half a second without changes.
+   */
+  public void flushQueueDirectory() {
+    node.control("eval", "[dets:sync(Table) || Table <- dets:all()].");
+  }
+
+  /** Deletes a queue if it exists. */
+  public void deleteQueue(String queue) throws Exception {
+    call(channel -> channel.queueDelete(queue));
+  }
+
+  public RabbitNode node() {
     return node;
   }
 
-  String uri() {
+  public String uri() {
     return node.uri();
   }
 
@@ -67,7 +117,7 @@ final class TestBroker implements AutoCloseable {
         channel -> {
           channel.confirmSelect();
           channel.basicPublish("", queue, null, body);
-          return channel.waitForConfirms(10_000);
+          return channel.waitForConfirms(60_000);
         });
   }
 
@@ -78,12 +128,6 @@ final class TestBroker implements AutoCloseable {
         Channel channel = connection.createChannel()) {
       return step.on(channel);
     }
-  }
-
-  @Override
-  public void close() {
-    node.resume();
-    node.close();
   }
 
   private static GetResponse get(Channel channel) throws Exception {

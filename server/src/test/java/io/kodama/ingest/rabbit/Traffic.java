@@ -32,7 +32,9 @@ import java.util.stream.IntStream;
 final class Traffic implements AutoCloseable {
 
   private static final int BURST = 20;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** Longer than a broker may take to restart. */
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private final RabbitIngestLog log;
   private final List<Thread> senders = new ArrayList<>();
@@ -63,24 +65,7 @@ final class Traffic implements AutoCloseable {
   /** Waits until so many more drafts are durable. */
   void flow(int drafts) {
     int before = durable.get();
-    await()
-        .atMost(PATIENCE)
-        .pollInterval(Duration.ofMillis(5))
-        .until(() -> durable.get() >= before + drafts);
-  }
-
-  /** Waits until nothing becomes durable any more: the senders wait for answers. */
-  void jam() {
-    AtomicInteger last = new AtomicInteger(-1);
-    await()
-        .atMost(PATIENCE)
-        .pollInterval(Duration.ofMillis(100))
-        .until(() -> last.getAndSet(durable.get()) == durable.get());
-  }
-
-  /** Waits while drafts flow. */
-  void flow(Duration time) {
-    await().pollDelay(time).until(() -> true);
+    await().atMost(PATIENCE).until(() -> durable.get() >= before + drafts);
   }
 
   /** Stops sending, waits for the answers, and for what was durable to be read. */

@@ -1,7 +1,6 @@
 package io.kodama.live.redis;
 
 import static io.kodama.delivery.Soon.soon;
-import static io.kodama.delivery.Soon.within;
 import static io.kodama.live.Events.ROOM;
 import static io.kodama.live.Events.event;
 import static io.kodama.live.Events.last;
@@ -13,9 +12,11 @@ import io.kodama.live.LiveBus;
 import io.kodama.live.LiveBusContractTest;
 import io.kodama.live.Watching;
 import io.kodama.local.RedisServer;
+import io.kodama.redis.ManualTime;
 import io.kodama.redis.RedisClients;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -24,7 +25,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Requires(Program.REDIS)
 class RedisLiveBusIT extends LiveBusContractTest {
+
+  private static final ManualTime TIME = new ManualTime();
 
   @TempDir private static Path folder;
   private static RedisServer server;
@@ -41,8 +45,8 @@ class RedisLiveBusIT extends LiveBusContractTest {
   static void start() {
     server = RedisServer.temporary(folder);
     server.start();
-    redis = RedisClients.connect(server.uri().replace("//admin:", "//kodama:"));
-    admin = RedisClients.connect(server.uri());
+    redis = TIME.connect(server.uri().replace("//admin:", "//kodama:"));
+    admin = TIME.connect(server.uri());
   }
 
   @AfterAll
@@ -63,6 +67,7 @@ class RedisLiveBusIT extends LiveBusContractTest {
   void close() {
     bus.close();
     other.close();
+    TIME.awaitReplies();
   }
 
   @Override
@@ -81,6 +86,7 @@ class RedisLiveBusIT extends LiveBusContractTest {
     bus.watch(ROOM, 2);
     soon().until(() -> here.heard().contains("state [] 3"));
     bus.count(ROOM, 5);
+    TIME.awaitReplies();
     bus.publish(List.of(event("heart", "1")));
     soon()
         .untilAsserted(
@@ -95,9 +101,9 @@ class RedisLiveBusIT extends LiveBusContractTest {
     bus.open(watching);
     bus.watch(ROOM, 1);
     soon().until(() -> watching.heard().size() == 1);
-    server.kill();
-    server.start();
-    within(Duration.ofSeconds(20)).until(() -> watching.heard().size() >= 2);
+    TIME.whileKilled(server, () -> {});
+    TIME.runUntil(() -> watching.heard().size() >= 2);
+    TIME.awaitReplies();
     bus.publish(List.of(last("price", "1")));
     soon().until(() -> watching.heard().contains("price=1"));
   }
@@ -113,7 +119,7 @@ class RedisLiveBusIT extends LiveBusContractTest {
     admin.send(commands -> commands.flushall()).join();
     // Set by the other server, so that this one finds that it is there, and more than it knew.
     other.publish(List.of(last("other", "2"))).toCompletableFuture().join();
-    within(Duration.ofSeconds(20)).until(() -> watching.heard().contains("state [other=2] 0"));
+    TIME.runUntil(() -> watching.heard().contains("state [other=2] 0"));
   }
 
   @Test
@@ -147,6 +153,7 @@ class RedisLiveBusIT extends LiveBusContractTest {
   @Test
   void shouldKeepWhatAConnectionPublishesRightAfterRedisWasEmptied() {
     other.open(new Watching());
+    TIME.awaitReplies();
     admin.send(commands -> commands.flushall()).join();
     other
         .publish(List.of(Events.event(ROOM, "cursor", "1", Keep.HERE, "there:1")))

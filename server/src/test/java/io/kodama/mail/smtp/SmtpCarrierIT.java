@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Letters to a real mail server, and to one that does not do what it should. */
 class SmtpCarrierIT {
 
+  private static final int TIMEOUT_MILLIS = 60_000;
   private static final Letter LETTER =
       new Letter("ann@office.example", "森野", "招待", "こんにちは <b>Ann</b>\n");
 
@@ -35,9 +36,14 @@ class SmtpCarrierIT {
   }
 
   private static SmtpCarrier carrier(int port, Security security) throws Exception {
+    return carrier(port, security, TIMEOUT_MILLIS);
+  }
+
+  private static SmtpCarrier carrier(int port, Security security, int timeoutMillis)
+      throws Exception {
     Map<String, Object> more = new HashMap<>();
     more.put("mail.smtp.ssl.socketFactory", certificate.trusting().getSocketFactory());
-    more.put("mail.smtp.timeout", "300");
+    more.put("mail.smtp.timeout", String.valueOf(timeoutMillis));
     return new SmtpCarrier(
         new MailConfig(
             "localhost",
@@ -54,7 +60,9 @@ class SmtpCarrierIT {
 
   @Test
   void shouldDeliverWhatPeopleWroteAsText() throws Exception {
-    GreenMail server = new GreenMail(new ServerSetup(0, "127.0.0.1", "smtp"));
+    ServerSetup setup = new ServerSetup(0, "127.0.0.1", "smtp");
+    setup.setServerStartupTimeout(TIMEOUT_MILLIS);
+    GreenMail server = new GreenMail(setup);
     server.start();
     try {
       SmtpCarrier carrier = carrier(server.getSmtp().getPort(), Security.NONE);
@@ -89,6 +97,20 @@ class SmtpCarrierIT {
     }
   }
 
+  /** Doubles a short timeout until it expires at RCPT, and not earlier in the session. */
+  private static Outcome carriedToSilentServer() throws Exception {
+    for (int timeout = 100; timeout < TIMEOUT_MILLIS; timeout *= 2) {
+      try (MailServerStub server = new MailServerStub(certificate, Map.of("RCPT", ""))) {
+        Outcome outcome = carrier(server.port(), Security.STARTTLS, timeout).carry(LETTER);
+        if (server.heard.contains("*RCPT")) {
+          assertThat(server.heard).startsWith("EHLO", "STARTTLS", "*EHLO", "*MAIL", "*RCPT");
+          return outcome;
+        }
+      }
+    }
+    throw new AssertionError("the client never sent RCPT");
+  }
+
   @Test
   void shouldSayWhatBecameOfALetter() throws Exception {
     assertThat(carried(Map.of())).isEqualTo(new Outcome.Taken());
@@ -97,7 +119,7 @@ class SmtpCarrierIT {
             Outcome.Refused.class,
             refused -> assertThat(refused.reason()).contains("nobody here").doesNotContain("\n"));
     assertThat(carried(Map.of("RCPT", "451 come again"))).isInstanceOf(Outcome.Later.class);
-    assertThat(carried(Map.of("RCPT", ""))).isInstanceOf(Outcome.Later.class);
+    assertThat(carriedToSilentServer()).isInstanceOf(Outcome.Later.class);
     assertThat(carrier(1, Security.TLS).carry(LETTER)).isInstanceOf(Outcome.Later.class);
   }
 

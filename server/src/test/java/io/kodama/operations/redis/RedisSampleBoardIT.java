@@ -3,12 +3,16 @@ package io.kodama.operations.redis;
 import io.kodama.local.RedisServer;
 import io.kodama.operations.SampleBoard;
 import io.kodama.operations.SampleBoardContractTest;
+import io.kodama.redis.ManualTime;
 import io.kodama.redis.RedisClients;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
+@Requires(Program.REDIS)
 class RedisSampleBoardIT extends SampleBoardContractTest {
 
   private final RedisServer server;
@@ -17,7 +21,7 @@ class RedisSampleBoardIT extends SampleBoardContractTest {
   RedisSampleBoardIT(@TempDir Path folder) {
     server = RedisServer.temporary(folder);
     server.start();
-    redis = RedisClients.connect(server.uri());
+    redis = new ManualTime().connect(server.uri());
   }
 
   @AfterEach
@@ -27,7 +31,7 @@ class RedisSampleBoardIT extends SampleBoardContractTest {
   }
 
   @Override
-  protected SampleBoard board() {
-    return new RedisSampleBoard(redis, InstantSource.system());
+  protected SampleBoard board(InstantSource clock) {
+    return new RedisSampleBoard(redis, clock);
   }
 }

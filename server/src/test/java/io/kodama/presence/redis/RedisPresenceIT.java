@@ -13,7 +13,12 @@ import io.kodama.presence.Presence.Session;
 import io.kodama.presence.Presence.Status;
 import io.kodama.presence.PresenceContractTest;
 import io.kodama.redis.LuaScript;
+import io.kodama.redis.ManualTime;
 import io.kodama.redis.RedisClients;
+import io.kodama.redis.RedisDeadlines;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
+import io.lettuce.core.Range;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,9 +28,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -35,13 +42,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Requires(Program.REDIS)
 class RedisPresenceIT extends PresenceContractTest {
 
-  private static final Duration SHORT_LEASE = Duration.ofSeconds(1);
-  private static final Duration SOON = Duration.ofSeconds(2);
-  private static final Duration LATE = Duration.ofSeconds(15);
+  /** How long after a data loss a process waits before it compares the watched states. */
+  private static final Duration SETTLING = Duration.ofSeconds(3);
 
   private static RedisServer server;
+  private final ManualTime time = new ManualTime();
   private final RedisClients observer;
   private final List<Node> nodes = new ArrayList<>();
 
@@ -61,7 +69,7 @@ class RedisPresenceIT extends PresenceContractTest {
 
   RedisPresenceIT() {
     server.start();
-    observer = RedisClients.connect(server.uri());
+    observer = time.connect(server.uri());
     observer.send(commands -> commands.flushall()).join();
   }
 
@@ -86,11 +94,56 @@ class RedisPresenceIT extends PresenceContractTest {
     return node(config, maxDevices).presence();
   }
 
+  @Override
+  protected void advance(Duration elapsed) {
+    time.advance(elapsed);
+  }
+
+  @Override
+  protected void elapse(Duration elapsed) {
+    beat();
+    RedisDeadlines.elapse(observer, Keys.ONLINE, elapsed);
+    beat();
+  }
+
+  @Override
+  protected void awaitStore() {
+    time.awaitReplies();
+  }
+
+  private void beat() {
+    time.awaitReplies();
+    time.runOnce();
+    time.awaitReplies();
+  }
+
+  /** Lets one lease period elapse. Only running processes renew their lease meanwhile. */
+  private void elapseLease() {
+    for (int half = 0; half < 2; half++) {
+      RedisDeadlines.elapse(observer, Keys.LEASES, LEASE.dividedBy(2));
+      beat();
+    }
+  }
+
+  /** Ends grace periods, also those that begin meanwhile, until the condition holds. */
+  private void endGraceUntil(Callable<Boolean> condition) {
+    eventually(
+        () -> {
+          elapse(GRACE);
+          return condition.call();
+        });
+  }
+
   private Node node(PresenceConfig config, int maxDevices) {
-    RedisClients redis = RedisClients.connect(server.uri());
+    return node(time, config, maxDevices);
+  }
+
+  private Node node(ManualTime clock, PresenceConfig config, int maxDevices) {
+    RedisClients redis = clock.connect(server.uri());
     Node node =
         new Node(redis, new RedisPresence(redis, config, maxDevices, InstantSource.system()));
     nodes.add(node);
+    clock.awaitReplies();
     return node;
   }
 
@@ -115,19 +168,21 @@ class RedisPresenceIT extends PresenceContractTest {
 
     assertThat(get(two.connect(after))).isEqualTo(new Connected.Live(before));
     one.disconnect(before);
+    awaitStore();
     assertThat(keys("kodama:presence:lease:*")).as("one has none left").hasSize(1);
 
-    await()
-        .during(GRACE.multipliedBy(2))
-        .atMost(LATE)
-        .until(() -> status(watcher, ALICE).online() && changes.all().size() == 1);
+    elapse(GRACE.multipliedBy(2));
+    changes.awaitPending();
+    assertThat(status(watcher, ALICE).online()).isTrue();
+    assertThat(changes.all()).hasSize(1);
     two.disconnect(after);
+    elapse(GRACE);
     changes.await(false);
   }
 
   @Test
   void shouldCountDevicesOfAllGatewaysButNotOfADeadOne() {
-    PresenceConfig config = new PresenceConfig(SHORT_LEASE, Duration.ofSeconds(20));
+    PresenceConfig config = new PresenceConfig(LEASE, GRACE);
     Node one = node(config, 2);
     RedisPresence two = node(config, 2).presence();
     get(one.presence().connect(at("g-1", ALICE, "phone", 1)));
@@ -136,15 +191,14 @@ class RedisPresenceIT extends PresenceContractTest {
         .isEqualTo(new Connected.TooManyDevices(2));
 
     one.die();
+    elapseLease();
 
-    await()
-        .atMost(LATE)
-        .until(() -> get(two.connect(at("g-2", ALICE, "tablet", 3))), live()::equals);
+    assertThat(get(two.connect(at("g-2", ALICE, "tablet", 3)))).isEqualTo(live());
   }
 
   @Test
   void shouldNotNameTheSessionOfADeadGatewayAsReplaced() {
-    PresenceConfig config = new PresenceConfig(SHORT_LEASE, Duration.ofSeconds(20));
+    PresenceConfig config = new PresenceConfig(LEASE, GRACE);
     Node one = node(config, 1);
     RedisPresence two = node(config, 1).presence();
     get(one.presence().connect(at("g-1", ALICE, "phone", 1)));
@@ -152,15 +206,16 @@ class RedisPresenceIT extends PresenceContractTest {
     get(two.connect(at("g-2", CAROL, "phone", 1)));
 
     one.die();
+    elapseLease();
 
-    await().atMost(LATE).until(() -> leases() == 1);
+    eventually(() -> leases() == 1);
     assertThat(get(two.connect(at("g-2", ALICE, "phone", 3)))).isEqualTo(live());
     assertThat(status(two, BOB).online()).as("within the grace").isTrue();
   }
 
   @Test
   void shouldMakeTheUsersOfADeadGatewayOffline() {
-    PresenceConfig config = new PresenceConfig(SHORT_LEASE, GRACE);
+    PresenceConfig config = new PresenceConfig(LEASE, GRACE);
     Node dying = node(config, MAX_DEVICES);
     RedisPresence living = node(config, MAX_DEVICES).presence();
     List<UserId> users = LongStream.range(1, 1001).mapToObj(UserId::new).toList();
@@ -171,14 +226,17 @@ class RedisPresenceIT extends PresenceContractTest {
     assertThat(get(living.onlineUsers())).isEqualTo(1001);
 
     dying.die();
+    elapseLease();
+    time.runUntil(() -> leases() == 1);
+    elapse(GRACE);
 
-    await().atMost(LATE).until(() -> changes.all().size() == 999);
+    eventually(() -> changes.all().size() == 999);
     assertThat(changes.all())
         .allSatisfy(change -> assertThat(change.online()).isFalse())
         .allSatisfy(change -> assertThat(change.lastSeen()).isNotNull());
     assertThat(changes.of(new UserId(1))).as("has another device").isEmpty();
     assertThat(get(living.onlineUsers())).isEqualTo(2);
-    await().atMost(LATE).until(() -> leases() == 1);
+    eventually(() -> leases() == 1);
     assertThat(keys("kodama:presence:user:*")).hasSize(2);
     assertThat(keys("kodama:presence:lease:*")).hasSize(1);
   }
@@ -194,6 +252,7 @@ class RedisPresenceIT extends PresenceContractTest {
     one.presence().disconnect(at("g-1", ALICE, "phone", 1));
     one.close();
 
+    elapse(GRACE);
     changes.await(false);
   }
 
@@ -207,6 +266,7 @@ class RedisPresenceIT extends PresenceContractTest {
     one.presence().close();
 
     assertThat(status(two, ALICE).online()).isTrue();
+    elapse(GRACE);
     changes.await(false);
   }
 
@@ -222,13 +282,13 @@ class RedisPresenceIT extends PresenceContractTest {
 
     observer.send(commands -> commands.zadd(Keys.LEASES, 1, bytes(before))).join();
 
-    await().atMost(SOON).until(() -> !lease(ALICE, "laptop").equals(before));
-    await().atMost(SOON).until(() -> leases() == 2);
+    time.runUntil(() -> !List.of("", before).contains(lease(ALICE, "laptop")));
+    eventually(() -> leases() == 2);
     assertThat(lease(ALICE, "phone")).isEqualTo(lease(ALICE, "laptop"));
-    await()
-        .during(GRACE.plusMillis(300))
-        .atMost(LATE)
-        .until(() -> status(two, ALICE).online() && get(two.onlineUsers()) == 2);
+    elapse(GRACE);
+    assertThat(status(two, ALICE).online()).isTrue();
+    assertThat(get(two.onlineUsers())).isEqualTo(2);
+    changes.awaitPending();
     assertThat(changes.of(BOB)).isEmpty();
     assertThat(keys("kodama:presence:lease:*")).hasSize(2);
   }
@@ -255,7 +315,8 @@ class RedisPresenceIT extends PresenceContractTest {
 
   @Test
   void shouldForgetNobodyWhenRedisForgetsEverything() {
-    RedisPresence one = node().presence();
+    ManualTime timeOfOne = new ManualTime();
+    RedisPresence one = node(timeOfOne, new PresenceConfig(LEASE, GRACE), MAX_DEVICES).presence();
     RedisPresence two = node().presence();
     List<UserId> users = LongStream.range(1, 1001).mapToObj(UserId::new).toList();
     connectAll(one, "g-1", users);
@@ -263,13 +324,22 @@ class RedisPresenceIT extends PresenceContractTest {
     get(two.connect(at("g-2", BOB, "phone", 2)));
     Changes changes = watching(two, with(users, ALICE, BOB, CAROL));
     two.disconnect(at("g-2", BOB, "phone", 2));
+    // Handles the announcements of the connects, so that none is pending during the loss.
+    changes.awaitPending();
 
     observer.send(commands -> commands.flushall()).join();
 
-    await().atMost(SOON).until(() -> get(two.onlineUsers()) == 1001);
+    // The watcher detects the loss first. The other process registers just before the comparison.
+    // The counts include the marker user.
+    time.runUntil(() -> get(two.onlineUsers()) == 2);
+    time.advance(SETTLING.minusMillis(1));
+    awaitStore();
+    timeOfOne.runUntil(() -> get(two.onlineUsers()) == 1002);
     changes.await(false);
     assertThat(changes.all()).as("nobody else blinks").isEqualTo(changes.of(BOB));
-    await().during(GRACE).atMost(LATE).until(() -> changes.all().size() == 1);
+    elapse(GRACE);
+    changes.awaitPending();
+    assertThat(changes.all()).hasSize(1);
     assertThat(get(one.connect(at("g-1", ALICE, "phone", 9))))
         .isEqualTo(new Connected.Live(at("g-2", ALICE, "phone", 1)));
   }
@@ -285,33 +355,40 @@ class RedisPresenceIT extends PresenceContractTest {
     get(one.connect(leaving));
     Changes changes = watching(two, ALICE, BOB, CAROL);
 
-    server.kill();
-    assertThat(get(one.connect(coming))).isEqualTo(live());
-    assertThat(get(one.connect(at("g-1", ALICE, "phone", 4))))
-        .as("what this process knows")
-        .isEqualTo(new Connected.Live(staying));
-    one.disconnect(leaving);
     UserId dave = new UserId(44);
-    get(two.watch(List.of(dave)));
-    get(one.connect(at("g-1", dave, "phone", 5)));
-    assertThat(two.statuses(List.of(ALICE)).toCompletableFuture())
-        .failsWithin(Duration.ofSeconds(5));
-    await().atMost(LATE).until(() -> !two.isReady());
-    server.start();
+    changes.awaitPending();
 
-    await().atMost(LATE).until(() -> onlineOrAway(two, 3));
+    time.whileKilled(
+        server,
+        () -> {
+          assertThat(get(one.connect(coming))).isEqualTo(live());
+          assertThat(get(one.connect(at("g-1", ALICE, "phone", 4))))
+              .as("what this process knows")
+              .isEqualTo(new Connected.Live(staying));
+          one.disconnect(leaving);
+
+          get(two.watch(List.of(dave)));
+          get(one.connect(at("g-1", dave, "phone", 5)));
+          assertThat(two.statuses(List.of(ALICE)).toCompletableFuture())
+              .failsWithin(Duration.ofSeconds(60))
+              .withThrowableOfType(ExecutionException.class);
+          assertThat(two.isReady()).isFalse();
+        });
+
+    // Three users and the marker.
+    time.runUntil(() -> get(two.onlineUsers()) == 4);
     await()
-        .atMost(LATE)
         .untilAsserted(
             () -> {
+              advance(COALESCED);
               assertThat(changes.of(CAROL)).extracting(Status::online).containsExactly(true);
               assertThat(changes.of(BOB)).extracting(Status::online).containsExactly(false);
               assertThat(changes.of(dave)).extracting(Status::online).endsWith(true);
             });
     assertThat(changes.of(ALICE)).as("does not blink").isEmpty();
-    await().atMost(LATE).until(two::isReady);
+    eventually(two::isReady);
     one.disconnect(at("g-1", ALICE, "phone", 4));
-    await().atMost(LATE).until(() -> !changes.of(ALICE).isEmpty());
+    endGraceUntil(() -> !changes.of(ALICE).isEmpty());
     assertThat(changes.of(ALICE)).extracting(Status::online).containsExactly(false);
   }
 
@@ -323,25 +400,26 @@ class RedisPresenceIT extends PresenceContractTest {
     String before = lease(CAROL, "phone");
     List<CompletionStage<?>> stages = new ArrayList<>();
 
-    server.pause();
-    try {
-      CompletionStage<Connected> connecting = presence.connect(at("g-1", BOB, "phone", 2));
-      stages.add(presence.statuses(List.of(ALICE)));
-      stages.add(presence.onlineUsers());
-      presence.disconnect(at("g-1", ALICE, "phone", 1));
-      assertThat(get(presence.watch(List.of(CAROL, BOB)))).isNull();
-      assertThat(get(connecting)).isEqualTo(live());
-      assertThat(stages)
-          .allSatisfy(
-              stage -> assertThat(stage.toCompletableFuture()).failsWithin(Duration.ofSeconds(5)));
-    } finally {
-      server.resume();
-    }
+    time.whilePaused(
+        server,
+        () -> {
+          CompletionStage<Connected> connecting = presence.connect(at("g-1", BOB, "phone", 2));
+          stages.add(presence.statuses(List.of(ALICE)));
+          stages.add(presence.onlineUsers());
+          presence.disconnect(at("g-1", ALICE, "phone", 1));
+          assertThat(get(presence.watch(List.of(CAROL, BOB)))).isNull();
+          assertThat(get(connecting)).isEqualTo(live());
+          assertThat(stages)
+              .allSatisfy(
+                  stage ->
+                      assertThat(stage.toCompletableFuture())
+                          .failsWithin(Duration.ofSeconds(60))
+                          .withThrowableOfType(ExecutionException.class));
+        });
 
-    await()
-        .atMost(LATE)
-        .until(() -> status(presence, BOB).online() && !status(presence, ALICE).online());
-    await().atMost(LATE).until(() -> keys("kodama:presence:lease:*").size() == 1);
+    endGraceUntil(() -> status(presence, BOB).online() && !status(presence, ALICE).online());
+    eventually(
+        () -> !lease(CAROL, "phone").equals(before) && keys("kodama:presence:lease:*").size() == 1);
     assertThat(lease(CAROL, "phone"))
         .as("what may have been missed is registered anew")
         .isNotEqualTo(before)
@@ -356,12 +434,11 @@ class RedisPresenceIT extends PresenceContractTest {
     Session second = at("g-2", ALICE, "phone", 2);
     get(one.connect(first));
 
-    server.kill();
-    get(two.connect(second));
-    server.start();
+    time.whileKilled(server, () -> get(two.connect(second)));
 
-    await().atMost(LATE).until(() -> holder(ALICE, "phone").endsWith(" g-2"));
-    await().during(GRACE).atMost(LATE).until(() -> holder(ALICE, "phone").endsWith(" g-2"));
+    time.runUntil(() -> unexpiredLeases() == 2);
+    elapse(GRACE);
+    assertThat(holder(ALICE, "phone")).endsWith(" g-2");
     one.disconnect(first);
     assertThat(get(two.connect(at("g-2", ALICE, "phone", 3))))
         .isEqualTo(new Connected.Live(second));
@@ -382,19 +459,19 @@ class RedisPresenceIT extends PresenceContractTest {
         case 1 -> observer.send(commands -> commands.del(Keys.LEASES)).join();
         default -> observer.send(commands -> commands.scriptFlush()).join();
       }
-      long end = System.nanoTime() + Duration.ofMillis(250).toNanos();
-      while (System.nanoTime() < end) {
+      for (int step = 0; step < 25; step++) {
+        advance(Duration.ofMillis(50));
         comeAndGo(gateways, truth, random, 20);
       }
 
       Map<String, String> expected = new TreeMap<>();
       truth.forEach((device, s) -> expected.put(device, s.connectionId() + " " + s.gatewayId()));
-      await().atMost(LATE).until(() -> registered().equals(expected));
+      ManualTime.repeatUntil(
+          () -> advance(Duration.ofMinutes(1)), () -> registered().equals(expected));
       long users = truth.values().stream().map(Session::userId).distinct().count();
-      await().atMost(LATE).until(() -> get(gateways.getFirst().onlineUsers()) == users);
+      eventually(() -> get(gateways.getFirst().onlineUsers()) == users);
     }
-    await().atMost(LATE).until(() -> leases() == 2);
-    assertThat(keys("kodama:presence:lease:*")).hasSize(2);
+    eventually(() -> leases() == 2 && keys("kodama:presence:lease:*").size() == 2);
   }
 
   private void comeAndGo(
@@ -445,22 +522,30 @@ class RedisPresenceIT extends PresenceContractTest {
 
   @Test
   void shouldKeepTwentyThousandSessionsWithAFewCommands() {
-    // A shorter lease runs out on a busy machine before all of them are there.
-    PresenceConfig config = new PresenceConfig(Duration.ofSeconds(3), GRACE);
-    RedisPresence presence = node(config, MAX_DEVICES).presence();
+    RedisPresence presence = node().presence();
     connectTwentyThousand(presence);
+    awaitStore();
 
-    long before = fact("stats", "total_commands_processed");
-    long start = System.nanoTime();
-    await().during(config.lease().multipliedBy(2)).atMost(LATE).until(presence::isReady);
-    long millis = (System.nanoTime() - start) / 1_000_000;
-    long perSecond = (fact("stats", "total_commands_processed") - before) * 1000 / millis;
+    // Six seconds of beats, during which two lease periods elapse.
+    int seconds = 6;
+    int beats = 5 * seconds;
+    long commands = 0;
+    for (int i = 0; i < beats; i++) {
+      RedisDeadlines.elapse(observer, Keys.LEASES, LEASE.multipliedBy(2).dividedBy(beats));
+      long before = fact("stats", "total_commands_processed");
+      advance(Duration.ofSeconds(seconds).dividedBy(beats));
+      assertThat(get(presence.onlineUsers())).isEqualTo(20_000);
+      // Minus the two commands of this test.
+      commands += fact("stats", "total_commands_processed") - before - 2;
+    }
 
-    assertThat(get(presence.onlineUsers())).isEqualTo(20_000);
-    assertThat(perSecond).as("commands each second, scripts' own among them").isLessThan(50);
+    assertThat(presence.isReady()).isTrue();
+    assertThat(commands / seconds)
+        .as("commands each second, scripts' own among them")
+        .isLessThan(50);
 
-    observer.send(commands -> commands.flushall()).join();
-    await().atMost(LATE).until(() -> get(presence.onlineUsers()) == 20_000);
+    observer.send(c -> c.flushall()).join();
+    time.runUntil(() -> get(presence.onlineUsers()) == 20_000);
   }
 
   /**
@@ -474,9 +559,7 @@ class RedisPresenceIT extends PresenceContractTest {
     connectTwentyThousand(presence);
 
     // Redis gives back a table that grew in its own time.
-    await("bytes a user")
-        .atMost(LATE)
-        .until(() -> (dataBytes() - before) / 20_000, each -> each < 600);
+    await("bytes a user").until(() -> (dataBytes() - before) / 20_000, each -> each < 600);
   }
 
   /** Without the buffers of connections and the log of slow commands, which grow with the load. */
@@ -491,17 +574,18 @@ class RedisPresenceIT extends PresenceContractTest {
             .mapToObj(i -> new UserId(400_000_000_000_000_000L + (i << 12)))
             .toList();
     connectAll(presence, "kodama-1-0123456789ab", users);
-    await().atMost(LATE).until(() -> get(presence.onlineUsers()) == 20_000 && leases() == 1);
+    eventually(() -> get(presence.onlineUsers()) == 20_000 && leases() == 1);
   }
 
   @Test
   void shouldFindAChangeThatNobodyAnnounced() {
-    PresenceConfig config = new PresenceConfig(Duration.ofMillis(1500), GRACE);
+    PresenceConfig config = new PresenceConfig(LEASE, GRACE);
     Changes changes = watching(node(config, MAX_DEVICES).presence(), ALICE, BOB);
 
     observer
         .send(commands -> commands.zadd(Keys.ONLINE, Double.MAX_VALUE, bytes(ALICE.toString())))
         .join();
+    advance(LEASE);
 
     changes.await(true);
     assertThat(changes.all()).hasSize(1);
@@ -522,12 +606,9 @@ class RedisPresenceIT extends PresenceContractTest {
     return all.toArray(UserId[]::new);
   }
 
-  private static boolean onlineOrAway(Presence presence, long expected) {
-    try {
-      return get(presence.onlineUsers()) == expected;
-    } catch (RuntimeException away) {
-      return false;
-    }
+  private long unexpiredLeases() {
+    long soon = System.currentTimeMillis() + LEASE.toMillis() / 2;
+    return observer.send(c -> c.zcount(Keys.LEASES, Range.create(soon, Long.MAX_VALUE))).join();
   }
 
   private long leases() {

@@ -336,8 +336,8 @@ class SessionsTest {
     sessions.connect(session(1, 1));
     registry.news();
 
-    sessions.close();
-    sessions.close();
+    sessions.close(Duration.ofSeconds(60));
+    sessions.close(Duration.ofSeconds(60));
     beat(LOST);
 
     assertThat(registry.news()).containsExactly("end lease 1");

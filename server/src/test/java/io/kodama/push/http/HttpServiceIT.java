@@ -8,7 +8,6 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -42,7 +41,7 @@ class HttpServiceIT {
   @BeforeEach
   void open() {
     standIn.forget();
-    service = standIn.client(Duration.ofSeconds(30));
+    service = standIn.client();
   }
 
   @AfterEach

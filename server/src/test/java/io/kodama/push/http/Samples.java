@@ -33,7 +33,8 @@ public final class Samples {
           "新着100件 " + "𠮷".repeat(64) + ": " + "𠮷".repeat(200) + "…",
           true,
           Duration.ofDays(28),
-          "50件の会話に新着メッセージ計5000件");
+          "50件の会話に新着メッセージ計5000件",
+          Long.MAX_VALUE);
 
   /** What Apple, Google and browsers take, in bytes. */
   public static final int LONGEST_PAYLOAD = 4096;

@@ -15,6 +15,7 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.PfxOptions;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,10 +24,13 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 
@@ -49,6 +53,9 @@ public final class StandIn implements AutoCloseable {
   private final AtomicInteger connected = new AtomicInteger();
   private final SSLContext tls;
   private final HttpServer server;
+
+  /** Completes when a request arrives that gets no response. */
+  private volatile CompletableFuture<Void> hung = new CompletableFuture<>();
 
   /** One request, header names in lower case. */
   public record Request(
@@ -92,14 +99,14 @@ public final class StandIn implements AutoCloseable {
             .listen(0, "127.0.0.1")
             .toCompletionStage()
             .toCompletableFuture()
-            .get(30, TimeUnit.SECONDS);
+            .get(60, TimeUnit.SECONDS);
     warmUp();
   }
 
-  /** The first exchange of a process by TLS takes longer than impatient clients wait. */
+  /** The first exchange of a process by TLS can take longer than the connect timeout. */
   private void warmUp() {
     HttpRequest request = HttpRequest.newBuilder(URI.create(url())).build();
-    try (HttpService client = client(Duration.ofSeconds(30))) {
+    try (HttpService client = client()) {
       await()
           .atMost(Duration.ofMinutes(2))
           .ignoreExceptions()
@@ -133,8 +140,9 @@ public final class StandIn implements AutoCloseable {
             });
   }
 
-  private static void respond(HttpServerRequest request, Answer answer) {
+  private void respond(HttpServerRequest request, Answer answer) {
     if (answer.status() == 0) {
+      hung.complete(null);
       return;
     }
     if (answer.status() == CLOSE) {
@@ -149,13 +157,20 @@ public final class StandIn implements AutoCloseable {
     response.end(Buffer.buffer(answer.body()));
   }
 
-  /** A client that trusts nobody else, and is not patient. */
+  /** Returns a client that trusts only this server and times out at once on {@link #willHang}. */
   public HttpService client() {
-    return client(Duration.ofSeconds(2));
+    return new HttpService(tls, Duration.ofSeconds(60), this::awaitResponse);
   }
 
-  HttpService client(Duration patience) {
-    return new HttpService(tls, patience);
+  private HttpResponse<String> awaitResponse(
+      CompletableFuture<HttpResponse<String>> response, long timeout, TimeUnit unit)
+      throws ExecutionException, InterruptedException, TimeoutException {
+    CompletableFuture.anyOf(response, hung).get(timeout, unit);
+    if (!response.isDone()) {
+      hung = new CompletableFuture<>();
+      throw new TimeoutException();
+    }
+    return response.get();
   }
 
   /** As if nobody had asked anything yet. */
@@ -204,7 +219,7 @@ public final class StandIn implements AutoCloseable {
 
   /** The next request that it got. */
   public Request take() throws InterruptedException {
-    Request request = requests.poll(10, TimeUnit.SECONDS);
+    Request request = requests.poll(60, TimeUnit.SECONDS);
     if (request == null) {
       throw new AssertionError("nobody asked");
     }
@@ -213,6 +228,6 @@ public final class StandIn implements AutoCloseable {
 
   @Override
   public void close() {
-    vertx.close().toCompletionStage().toCompletableFuture().orTimeout(30, TimeUnit.SECONDS).join();
+    vertx.close().toCompletionStage().toCompletableFuture().orTimeout(60, TimeUnit.SECONDS).join();
   }
 }

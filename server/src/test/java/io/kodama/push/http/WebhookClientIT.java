@@ -29,8 +29,8 @@ class WebhookClientIT {
   /** With an upgrade offer, uvicorn with httptools drops the body. */
   @Test
   void shouldOfferNoUpgradeWithoutTls() throws Exception {
-    assertThat(post(Duration.ofSeconds(30))).isInstanceOf(Result.Accepted.class);
-    try (HttpService push = new HttpService()) {
+    assertThat(post(Duration.ofSeconds(60))).isInstanceOf(Result.Accepted.class);
+    try (HttpService push = new HttpService(Duration.ofSeconds(60))) {
       push.call(
           StandardWebhook.request(URI.create(receiver.url("/")), BODY, "2", Instant.now(), BODY));
     }
@@ -55,7 +55,7 @@ class WebhookClientIT {
           }
         });
 
-    assertThat(post(Duration.ofSeconds(30)))
+    assertThat(post(Duration.ofSeconds(60)))
         .isInstanceOfSatisfying(
             Result.Failed.class, failed -> assertThat(failed.reason()).contains("65536"));
   }

@@ -3,38 +3,37 @@ package io.kodama.push.rabbit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kodama.ingest.rabbit.TestBroker;
 import io.kodama.local.RabbitNode;
 import io.kodama.message.PushKind;
 import io.kodama.push.NoticeQueue;
 import io.kodama.push.NoticeQueueContractTest;
-import java.nio.file.Path;
+import io.kodama.store.NoticeStore.Due;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
+import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
+@Requires(Program.RABBITMQ)
 class RabbitNoticeQueueIT extends NoticeQueueContractTest {
 
-  private static RabbitNode rabbit;
-  private final RabbitNoticeQueue queue;
+  private final TestBroker broker = TestBroker.shared();
+  private final RabbitNode rabbit = broker.node();
+  private RabbitNoticeQueue queue;
 
-  RabbitNoticeQueueIT() {
-    queue = new RabbitNoticeQueue(List.of(rabbit.uri()), "test");
-  }
-
-  @BeforeAll
-  static void startRabbit(@TempDir Path folder) {
-    rabbit = RabbitNode.temporary(folder);
-    rabbit.start();
-  }
-
-  @AfterAll
-  static void stopRabbit() {
-    rabbit.close();
+  @BeforeEach
+  void connect() throws Exception {
+    // Earlier tests may have left batches in these queues.
+    broker.deleteQueue("kodama.push.fcm");
+    broker.deleteQueue("kodama.push.apns");
+    queue = new RabbitNoticeQueue(List.of(rabbit.uri()), "test", Duration.ofSeconds(60));
   }
 
   @AfterEach
@@ -48,31 +47,40 @@ class RabbitNoticeQueueIT extends NoticeQueueContractTest {
   }
 
   @Test
+  @Tag("system")
   void shouldShareTheWorkAndOutliveTheBroker() {
-    AtomicInteger here = new AtomicInteger();
-    queue.open(PushKind.FCM, batch -> here.addAndGet(batch.size()));
+    // The kill may lose the acknowledgement of the first batch, which then arrives twice.
+    Set<Due> here = ConcurrentHashMap.newKeySet();
+    queue.open(PushKind.FCM, here::addAll);
     put(PushKind.FCM, batch(PushKind.FCM, 1, 1));
-    await().atMost(SOON).until(() -> here.get() == 1);
+    await().until(() -> here.size() == 1);
 
+    broker.flushQueueDirectory();
     rabbit.kill();
-    await().atMost(SOON).until(() -> !queue.isReady());
-    assertThat(putNow(PushKind.FCM)).isFalse();
-    rabbit.start();
+    try {
+      await().until(() -> !queue.isReady());
+      assertThat(putNow(PushKind.FCM)).isFalse();
+    } finally {
+      rabbit.start();
+    }
 
     put(PushKind.FCM, batch(PushKind.FCM, 2, 1));
-    await().atMost(SOON).until(() -> here.get() == 2);
+    await().until(() -> here.size() == 2);
   }
 
   @Test
   void shouldGoOnTakingOutWhileTheBrokerIsShortOfMemory() throws Exception {
+    // The first put after the alarm waits for the whole confirm timeout.
+    queue.close();
+    queue = new RabbitNoticeQueue(List.of(rabbit.uri()), "test", Duration.ofMillis(500));
     int batches = 3 * NoticeQueue.BATCHES_AT_ONCE;
-    AtomicInteger sent = new AtomicInteger();
+    Set<Due> sent = ConcurrentHashMap.newKeySet();
     CountDownLatch alarm = new CountDownLatch(1);
     queue.open(
         PushKind.APNS,
         batch -> {
           alarm.await();
-          sent.addAndGet(batch.size());
+          sent.addAll(batch);
         });
     for (int i = 1; i <= batches; i++) {
       put(PushKind.APNS, batch(PushKind.APNS, i, 1));
@@ -80,10 +88,10 @@ class RabbitNoticeQueueIT extends NoticeQueueContractTest {
 
     rabbit.control("set_vm_memory_high_watermark", "absolute", "1");
     try {
-      await().atMost(SOON).until(() -> !putNow(PushKind.APNS));
+      await().until(() -> !putNow(PushKind.APNS));
       alarm.countDown();
 
-      await().atMost(SOON).until(() -> sent.get() >= batches);
+      await().until(() -> sent.containsAll(batch(PushKind.APNS, 1, batches)));
       assertThat(putNow(PushKind.APNS)).isFalse();
     } finally {
       rabbit.control("set_vm_memory_high_watermark", "absolute", "1GB");

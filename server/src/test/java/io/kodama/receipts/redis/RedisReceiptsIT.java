@@ -3,21 +3,27 @@ package io.kodama.receipts.redis;
 import io.kodama.local.RedisServer;
 import io.kodama.receipts.DeliveryReceipts;
 import io.kodama.receipts.DeliveryReceiptsContractTest;
+import io.kodama.redis.ManualTime;
 import io.kodama.redis.RedisClients;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
+@Requires(Program.REDIS)
 class RedisReceiptsIT extends DeliveryReceiptsContractTest {
 
   private static RedisServer server;
+  private final ManualTime time = new ManualTime();
   private final RedisClients redis;
   private final RedisReceipts receipts;
 
   RedisReceiptsIT() {
-    redis = RedisClients.connect(server.uri());
+    redis = time.connect(server.uri());
     receipts = new RedisReceipts(redis);
   }
 
@@ -41,5 +47,10 @@ class RedisReceiptsIT extends DeliveryReceiptsContractTest {
   @Override
   protected DeliveryReceipts receipts() {
     return receipts;
+  }
+
+  @Override
+  protected void flush() {
+    time.advance(Duration.ofMillis(200));
   }
 }

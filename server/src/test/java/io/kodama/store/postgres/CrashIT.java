@@ -33,13 +33,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** PostgreSQL, its guard or the whole server die without warning. */
+@Tag("system")
 class CrashIT {
-
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @TempDir private static Path folder;
 
@@ -61,10 +61,17 @@ class CrashIT {
       for (int batch = 0; batch < 60; batch++) {
         List<Draft> drafts =
             IntStream.range(0, 50).mapToObj(i -> draft(room, ann, "m" + i)).toList();
-        if (batch % 20 == 10) {
-          Thread.ofVirtual().start(() -> postmaster(folder).destroyForcibly());
-        }
+        boolean kills = batch % 20 == 10;
+        Thread killer =
+            Thread.ofVirtual()
+                .start(
+                    () -> {
+                      if (kills) {
+                        postmaster(folder).destroyForcibly();
+                      }
+                    });
         acked.addAll(appendUntilAnswered(messages, drafts, failures));
+        killer.join();
       }
 
       assertThat(failures.get()).as("the kills were noticed").isPositive();
@@ -91,19 +98,26 @@ class CrashIT {
       PostgresRetentionStore retention = new PostgresRetentionStore(database);
       Instant later = NOW.plus(Duration.ofDays(2));
 
-      Thread.ofVirtual().start(() -> postmaster(folder).destroyForcibly());
+      Thread killer = Thread.ofVirtual().start(() -> postmaster(folder).destroyForcibly());
       await()
-          .atMost(PATIENCE)
-          .pollDelay(Duration.ZERO)
-          .pollInterval(Duration.ofMillis(10))
           .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
           .until(() -> retention.expire(room, 1, later) == Step.DONE);
 
-      List<Message> left =
-          messages.page(room, new PageRange.After(0), 10_000, RoomHead.START).messages();
-      assertThat(left).hasSize(3000).allMatch(Message::isDeleted);
-      assertThat(left).extracting(message -> message.revision().rev()).doesNotHaveDuplicates();
-      assertThat(retention.overdue(1, later, 10)).isEmpty();
+      killer.join();
+
+      // The kill may take effect only after the last step.
+      await()
+          .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
+          .untilAsserted(
+              () -> {
+                List<Message> left =
+                    messages.page(room, new PageRange.After(0), 10_000, RoomHead.START).messages();
+                assertThat(left).hasSize(3000).allMatch(Message::isDeleted);
+                assertThat(left)
+                    .extracting(message -> message.revision().rev())
+                    .doesNotHaveDuplicates();
+                assertThat(retention.overdue(1, later, 10)).isEmpty();
+              });
     }
   }
 
@@ -112,9 +126,6 @@ class CrashIT {
       PostgresMessageStore messages, List<Draft> drafts, AtomicInteger failures) {
     List<AppendOutcome> outcomes =
         await()
-            .atMost(PATIENCE)
-            .pollDelay(Duration.ZERO)
-            .pollInterval(Duration.ofMillis(100))
             .until(
                 () -> {
                   try {
@@ -144,7 +155,7 @@ class CrashIT {
 
     server.destroyForcibly().waitFor();
 
-    await().atMost(PATIENCE).until(() -> !postgres.isAlive());
+    await().until(() -> !postgres.isAlive());
   }
 
   @Test
@@ -236,6 +247,6 @@ class CrashIT {
 
   private static DbConfig config(EmbeddedPostgres postgres) {
     return new DbConfig(
-        postgres.jdbcUrl(), postgres.user(), postgres.password(), 4, Duration.ofSeconds(5));
+        postgres.jdbcUrl(), postgres.user(), postgres.password(), 4, Duration.ofSeconds(60));
   }
 }

@@ -14,17 +14,18 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * One folder for all, because unpacking and creating it takes seconds; each test starts anew on it.
  */
+@Tag("system")
 class EmbeddedPostgresIT {
 
   @TempDir private static Path folder;
@@ -176,7 +177,6 @@ class EmbeddedPostgresIT {
     killed.destroyForcibly();
 
     await()
-        .atMost(Duration.ofSeconds(30))
         .ignoreExceptions()
         .untilAsserted(() -> assertThat(ask("SELECT answer FROM survived")).isEqualTo("42"));
     assertThat(postgres.jdbcUrl()).isEqualTo(url);

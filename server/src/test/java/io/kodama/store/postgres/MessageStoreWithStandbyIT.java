@@ -3,10 +3,15 @@ package io.kodama.store.postgres;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.telemetry.Metrics;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** What holds of messages holds where standbys answer questions about them. */
+@Tag("system")
+@Requires(Program.POSTGRESQL)
 class MessageStoreWithStandbyIT extends PostgresMessageStoreIT {
 
   @BeforeAll

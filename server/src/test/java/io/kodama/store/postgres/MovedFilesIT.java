@@ -28,10 +28,12 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files that go from a folder to a store, and back. */
+@Tag("system")
 class MovedFilesIT {
 
   private final StoreFixture fixture = new StoreFixture();

@@ -43,7 +43,7 @@ final class OlderPostgres {
                 address.user(),
                 address.password(),
                 4,
-                Duration.ofSeconds(10)))) {
+                Duration.ofSeconds(60)))) {
       database.migrate();
       write(address, messages);
     } finally {

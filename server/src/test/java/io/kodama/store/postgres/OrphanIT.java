@@ -38,7 +38,12 @@ class OrphanIT {
   @Test
   void shouldNotTakeAZombieForAServer() throws Exception {
     // The shell becomes, before its child ends, a program that never asks what became of it.
-    long zombie = pidFrom("sleep 0.2 & echo $!; exec sleep 60");
+    long zombie = pidFrom("sleep 600 & echo $!; exec sleep 600");
+    Process parent = parents.getLast();
+    await()
+        .until(
+            () -> parent.info().arguments().map(List::of).orElse(List.of()).equals(List.of("600")));
+    ProcessHandle.of(zombie).orElseThrow().destroyForcibly();
     await()
         .untilAsserted(
             () -> assertThat(SystemProcess.of(zombie).orElseThrow().isRunning()).isFalse());

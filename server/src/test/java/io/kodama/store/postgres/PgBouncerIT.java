@@ -9,6 +9,8 @@ import io.kodama.config.DbConfig;
 import io.kodama.local.PgBouncerServer;
 import io.kodama.store.StoreUnavailableException;
 import io.kodama.telemetry.Metrics;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -19,12 +21,15 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The database behind a real PgBouncer. */
+@Tag("system")
+@Requires(Program.PGBOUNCER)
 class PgBouncerIT {
 
   private static final String SETTINGS =
@@ -33,7 +38,7 @@ class PgBouncerIT {
         current_setting('idle_in_transaction_session_timeout'), current_setting('TimeZone'),
         current_setting('random_page_cost'), current_setting('plan_cache_mode'), current_setting('jit'))
       """;
-  private static final String EXPECTED = "on 10s 5s UTC 1.1 force_generic_plan off";
+  private static final String EXPECTED = "on 1min 5s UTC 1.1 force_generic_plan off";
 
   private final DbConfig direct = TestPostgres.emptyDatabase();
   private final int postgresPort = URI.create(direct.url().substring("jdbc:".length())).getPort();
@@ -184,12 +189,12 @@ class PgBouncerIT {
       await().until(database::isReady);
 
       pooler.configure("pool_mode = transaction\nserver_reset_query_always = 1");
-      await().atMost(Duration.ofMinutes(1)).until(() -> !database.isReady());
+      await().until(() -> !database.isReady());
       assertThatThrownBy(() -> ask(database, "SELECT 1"))
           .isInstanceOf(StoreUnavailableException.class);
 
       pooler.configure("pool_mode = session");
-      await().atMost(Duration.ofMinutes(1)).until(database::isReady);
+      await().until(database::isReady);
     }
   }
 

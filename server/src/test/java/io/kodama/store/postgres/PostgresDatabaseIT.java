@@ -8,6 +8,8 @@ import io.kodama.config.DbConfig;
 import io.kodama.local.PostgresServer;
 import io.kodama.store.StoreUnavailableException;
 import io.kodama.store.UnstorableException;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -18,6 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,7 +73,7 @@ class PostgresDatabaseIT {
   void shouldSayWhetherTheDatabaseAnswers() {
     DbConfig good = TestPostgres.emptyDatabase();
     DbConfig nowhere =
-        new DbConfig("jdbc:postgresql://127.0.0.1:1/none", "x", "x", 2, Duration.ofSeconds(1));
+        new DbConfig("jdbc:postgresql://127.0.0.1:1/none", "x", "x", 2, Duration.ofMillis(250));
     try (PostgresDatabase up = new PostgresDatabase(good);
         PostgresDatabase down = new PostgresDatabase(nowhere)) {
       await().until(up::isReady);
@@ -80,8 +83,29 @@ class PostgresDatabaseIT {
     }
   }
 
+  @Test
+  @Tag("system")
+  void shouldReconnectWhenTheDatabaseIsBack(@TempDir Path folder) {
+    try (PostgresServer server = PostgresServer.temporary(folder)) {
+      server.start();
+      DbConfig config = new DbConfig(server.jdbcUrl(), server.user(), "", 2, Duration.ofSeconds(1));
+      try (PostgresDatabase database = new PostgresDatabase(config)) {
+        await().ignoreExceptions().untilAsserted(() -> execute(database, "SELECT 1"));
+        server.kill();
+        assertThatThrownBy(() -> execute(database, "SELECT 1"))
+            .isInstanceOf(StoreUnavailableException.class);
+
+        server.start();
+
+        await().ignoreExceptions().untilAsserted(() -> execute(database, "SELECT 1"));
+      }
+    }
+  }
+
   /** A pool left to itself would be in the middle of a pause of five seconds. */
   @Test
+  @Tag("long")
+  @Requires(Program.POSTGRESQL)
   void shouldAnswerAsSoonAsTheDatabaseIsBackAlsoAfterLong(@TempDir Path folder) {
     try (PostgresServer server = PostgresServer.temporary(folder)) {
       server.start();

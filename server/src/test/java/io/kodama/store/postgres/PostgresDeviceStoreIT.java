@@ -12,6 +12,7 @@ import io.kodama.store.DeviceStore.Device;
 import io.kodama.store.DeviceStore.Subscription;
 import java.sql.PreparedStatement;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -67,6 +68,7 @@ class PostgresDeviceStoreIT {
         store.database.transact(
             "get in the way",
             connection -> {
+              StoreFixture.setIdleTimeout(connection, Duration.ZERO);
               try (Statement statement = connection.createStatement()) {
                 statement.executeUpdate(sql);
               }
@@ -77,7 +79,7 @@ class PostgresDeviceStoreIT {
               await().until(PostgresDeviceStoreIT::somebodyWaits);
               return subscribing;
             });
-    subscribed.get(10, TimeUnit.SECONDS);
+    subscribed.get(60, TimeUnit.SECONDS);
   }
 
   /** For a lock that another transaction holds. */

@@ -14,9 +14,11 @@ import io.kodama.store.MessageStoreContractTest;
 import io.kodama.store.StoreUnavailableException;
 import io.kodama.store.UnstorableException;
 import io.kodama.store.UserStore.NewUser;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -80,11 +82,16 @@ class PostgresMessageStoreIT extends MessageStoreContractTest {
 
   @Test
   void shouldEndATransactionWhoseWorkerFellSilent() throws InterruptedException {
+    assertThat(
+            store.count(
+                "SELECT setting::bigint FROM pg_settings WHERE name = 'idle_in_transaction_session_timeout'"))
+        .isEqualTo(5_000);
     CountDownLatch locked = new CountDownLatch(1);
     CountDownLatch goOn = new CountDownLatch(1);
-    FutureTask<Boolean> worker = new FutureTask<>(() -> holdRoom(locked, goOn));
+    FutureTask<Boolean> worker =
+        new FutureTask<>(() -> holdRoom(Duration.ofMillis(100), locked, goOn));
     Thread.ofVirtual().start(worker);
-    locked.await();
+    assertThat(locked.await(1, TimeUnit.MINUTES)).isTrue();
 
     assertThat(store.send(room, ann, "through").seq()).isEqualTo(1);
 
@@ -96,9 +103,9 @@ class PostgresMessageStoreIT extends MessageStoreContractTest {
   void shouldNotWaitForARoomThatAnotherHoldsWhenToldNotTo() throws Exception {
     CountDownLatch locked = new CountDownLatch(1);
     CountDownLatch goOn = new CountDownLatch(1);
-    FutureTask<Boolean> holder = new FutureTask<>(() -> holdRoom(locked, goOn));
+    FutureTask<Boolean> holder = new FutureTask<>(() -> holdRoom(Duration.ZERO, locked, goOn));
     Thread.ofVirtual().start(holder);
-    locked.await();
+    assertThat(locked.await(1, TimeUnit.MINUTES)).isTrue();
     RoomId free = store.group(List.of(ann));
     List<Draft> drafts = List.of(draft(free, ann, "free"), draft(room, ann, "held"));
 
@@ -113,13 +120,14 @@ class PostgresMessageStoreIT extends MessageStoreContractTest {
         .hasExactlyElementsOfTypes(AppendOutcome.Duplicate.class, AppendOutcome.Stored.class);
   }
 
-  private boolean holdRoom(CountDownLatch locked, CountDownLatch goOn) {
+  private boolean holdRoom(Duration idleTimeout, CountDownLatch locked, CountDownLatch goOn) {
     return store.database.transact(
         "hold the room",
         connection -> {
           try (var statement = Sql.of("rooms", "lock_room").on(connection)) {
             statement.set("room_id", room.value());
             statement.one(row -> row.getLong(1));
+            StoreFixture.setIdleTimeout(connection, idleTimeout);
             locked.countDown();
             goOn.await();
             return true;

@@ -31,6 +31,7 @@ import io.kodama.store.RoomStore.RoomSummary;
 import io.kodama.store.RoomStore.Visit;
 import io.kodama.store.Slice;
 import io.kodama.store.UnknownCursorException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -281,14 +282,21 @@ class PostgresRoomStoreIT {
     store.rooms.removeMember(room, bob, NOW);
     store.rooms.removeMember(room, eve, NOW.plusSeconds(1));
 
-    assertThat(store.rooms.departedSince(NOW))
+    assertThat(departedSince(room, NOW))
         .containsExactly(
             new Departure(room, eve, NOW.plusSeconds(1)), new Departure(room, bob, NOW));
-    assertThat(store.rooms.departedSince(NOW.plusSeconds(1)))
+    assertThat(departedSince(room, NOW.plusSeconds(1)))
         .containsExactly(new Departure(room, eve, NOW.plusSeconds(1)));
 
     store.rooms.putMember(room, eve, Role.MEMBER, NOW.plusSeconds(2));
-    assertThat(store.rooms.departedSince(NOW)).containsExactly(new Departure(room, bob, NOW));
+    assertThat(departedSince(room, NOW)).containsExactly(new Departure(room, bob, NOW));
+  }
+
+  /** Leaves out the rooms of other tests. */
+  private static List<Departure> departedSince(RoomId room, Instant since) {
+    return store.rooms.departedSince(since).stream()
+        .filter(departure -> departure.roomId().equals(room))
+        .toList();
   }
 
   @Test

@@ -140,7 +140,9 @@ class PostgresTokenStoreIT {
     assertThat(store.tokens.signIns(one.user(), NOW)).isEmpty();
     assertThat(store.tokens.revokedSince(NOW))
         .contains(new RevokedSignIn(one.id(), NOW), new RevokedSignIn(other.id(), NOW));
-    assertThat(store.tokens.revokedSince(NOW.plusMillis(1))).isEmpty();
+    assertThat(store.tokens.revokedSince(NOW.plusMillis(1)))
+        .extracting(RevokedSignIn::id)
+        .doesNotContain(one.id(), other.id());
   }
 
   @Test

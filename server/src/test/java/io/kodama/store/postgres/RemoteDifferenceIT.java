@@ -40,12 +40,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The same things are done, at random, where PostgreSQL has everything and where messages keep
  * moving to a remote store. Nobody can tell the two apart.
  */
+@Tag("system")
 public class RemoteDifferenceIT {
 
   private static final long SEED = Long.getLong("seed", 24);

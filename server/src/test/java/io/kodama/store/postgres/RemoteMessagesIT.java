@@ -37,9 +37,11 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is particular where there is a remote store. */
+@Tag("system")
 class RemoteMessagesIT {
 
   private final MemoryRemoteMessageStore remote = new MemoryRemoteMessageStore();
@@ -182,14 +184,26 @@ class RemoteMessagesIT {
   @Test
   void shouldNotLockARoomForAStoreThatDoesNotAnswer() {
     failing.hangAfterPut();
-    long began = System.nanoTime();
 
     assertThatThrownBy(() -> store.send(room, ann, "slow"))
         .isInstanceOf(StoreUnavailableException.class)
         .hasMessageContaining("kept rooms locked");
 
-    assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(5));
+    assertThat(PostgresDatabase.PATIENCE_IN_TRANSACTION)
+        .isLessThan(SessionSettings.IDLE_IN_TRANSACTION);
     assertThat(store.send(room, ann, "next").seq()).isEqualTo(1);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldGiveUpOnASilentStoreWithinFiveSeconds() {
+    failing.hangAfterPut();
+    long began = System.nanoTime();
+
+    assertThatThrownBy(() -> store.send(room, ann, "slow"))
+        .isInstanceOf(StoreUnavailableException.class);
+
+    assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(5));
   }
 
   @Test

@@ -6,6 +6,7 @@ import static io.kodama.store.postgres.StoreFixture.stored;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.kodama.message.Draft;
 import io.kodama.message.Message;
@@ -39,16 +40,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 class RemoteMovesIT {
 
   private final StoreFixture store = new StoreFixture(TestPostgres.withoutRemote());
@@ -289,18 +292,29 @@ class RemoteMovesIT {
                   store.database.<Void>transact(
                       "hold a room",
                       connection -> {
+                        StoreFixture.setIdleTimeout(connection, Duration.ZERO);
                         RemoteArrivals.lock(connection, List.of(room));
                         isLocked.complete(null);
                         return mayCommit.join();
                       }));
       isLocked.get();
-      Future<?> beginning = threads.submit(() -> moves.begin(Way.BACK));
-      assertThatThrownBy(() -> beginning.get(300, TimeUnit.MILLISECONDS))
-          .isInstanceOf(TimeoutException.class);
-      mayCommit.complete(null);
+      FutureTask<?> beginning = new FutureTask<>(() -> moves.begin(Way.BACK), true);
+      Thread mover = Thread.ofPlatform().start(beginning);
+      try {
+        await().until(() -> beginning.isDone() || isPausing(mover));
+        assertThat(beginning.isDone()).isFalse();
+      } finally {
+        mayCommit.complete(null);
+      }
       writer.get();
       beginning.get();
     }
+  }
+
+  /** Whether the thread pauses between two polls, as opposed to waiting for a connection. */
+  private static boolean isPausing(Thread thread) {
+    return thread.getState() == Thread.State.TIMED_WAITING
+        && LockSupport.getBlocker(thread) == null;
   }
 
   @Test

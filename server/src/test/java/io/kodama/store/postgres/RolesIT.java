@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.config.DbConfig;
 import io.kodama.local.PostgresServer;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The roles of {@code deploy/postgres/roles.sql}: the owner's schema, and servers that use it. */
+@Tag("system")
+@Requires(Program.POSTGRESQL)
 class RolesIT {
 
   @Test
@@ -40,7 +45,7 @@ class RolesIT {
 
   private static PostgresDatabase as(String user, PostgresServer postgres) {
     return new PostgresDatabase(
-        new DbConfig(postgres.jdbcUrl(), user, "sesame", 2, Duration.ofSeconds(10)));
+        new DbConfig(postgres.jdbcUrl(), user, "sesame", 2, Duration.ofSeconds(60)));
   }
 
   private static boolean execute(PostgresDatabase database, String sql) {

@@ -1,9 +1,14 @@
 package io.kodama.store.postgres;
 
 import io.kodama.telemetry.Metrics;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** What holds of rooms holds where standbys list them. */
+@Tag("system")
+@Requires(Program.POSTGRESQL)
 class RoomStoreWithStandbyIT extends PostgresRoomStoreIT {
 
   @BeforeAll

@@ -3,6 +3,10 @@ package io.kodama.store.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.kodama.local.Part;
 import io.kodama.local.PostgresServer;
 import io.kodama.message.Message;
@@ -12,17 +16,23 @@ import io.kodama.store.MessagePage;
 import io.kodama.store.PageRange;
 import io.kodama.store.RoomHead;
 import io.kodama.telemetry.Metrics;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** Nobody who reads notices that a standby lags, goes or comes. */
+@Tag("system")
+@Requires(Program.POSTGRESQL)
 class StandbyIT {
 
-  private static final Duration BRIEF = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final List<PostgresServer> STANDBYS =
       TestStandbys.servers().members().subList(1, 3);
 
@@ -38,6 +48,7 @@ class StandbyIT {
     ann = store.user();
     room = store.group(List.of(ann));
     told = IntStream.range(0, 10).mapToObj(i -> store.send(room, ann, "m" + i)).toList();
+    awaitReplay();
     awaitAnswers();
   }
 
@@ -49,7 +60,7 @@ class StandbyIT {
   }
 
   private static void replay(String what) {
-    STANDBYS.forEach(standby -> standby.sql("SELECT pg_wal_replay_" + what + "()", BRIEF));
+    STANDBYS.forEach(standby -> standby.sql("SELECT pg_wal_replay_" + what + "()", TIMEOUT));
   }
 
   private MessagePage page(long after, int limit) {
@@ -57,9 +68,17 @@ class StandbyIT {
         room, new PageRange.After(after), limit, new RoomHead(told.size(), 0));
   }
 
+  /** Waits until every standby has replayed what the primary has written so far. */
+  private static void awaitReplay() {
+    String position =
+        TestStandbys.servers().primary().sql("SELECT pg_current_wal_flush_lsn()", TIMEOUT).strip();
+    String query = "SELECT pg_last_wal_replay_lsn() >= '" + position + "'";
+    STANDBYS.forEach(
+        standby -> await().until(() -> standby.sql(query, TIMEOUT).strip().equals("t")));
+  }
+
   private void awaitAnswers() {
     await()
-        .atMost(BRIEF)
         .until(
             () -> {
               double before = count("answered");
@@ -115,10 +134,10 @@ class StandbyIT {
     assertThat(store.rooms.roomsOf(ann, null, 10).items())
         .extracting(summary -> summary.room().roomId())
         .containsExactly(another);
-    await().atMost(BRIEF).until(() -> number("kodama_standby_lag_seconds ") > 0.5);
+    await().until(() -> number("kodama_standby_lag_seconds ") > 0.5);
 
     replay("resume");
-    await().atMost(BRIEF).until(() -> number("kodama_standby_lag_seconds ") == 0);
+    await().until(() -> number("kodama_standby_lag_seconds ") == 0);
   }
 
   @Test
@@ -135,6 +154,29 @@ class StandbyIT {
 
   @Test
   void shouldWaitForAStandbyThatStandsStillOnceOnly() {
+    Logger logger = (Logger) LoggerFactory.getLogger(Standby.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    logger.addAppender(log);
+    STANDBYS.forEach(Part::pause);
+    try {
+      for (int i = 0; i <= 100; i++) {
+        assertThat(page(0, 20).messages()).isEqualTo(told);
+      }
+    } finally {
+      STANDBYS.forEach(Part::resume);
+      logger.detachAppender(log);
+    }
+
+    // Each read that times out on the standby logs one warning.
+    assertThat(log.list)
+        .filteredOn(event -> event.getLevel().equals(Level.WARN))
+        .hasSizeLessThan(2);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldReadQuicklyAfterAStandbyHasTimedOut() {
     STANDBYS.forEach(Part::pause);
     try {
       assertThat(page(0, 20).messages()).isEqualTo(told);

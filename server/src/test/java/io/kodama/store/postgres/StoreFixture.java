@@ -10,6 +10,9 @@ import io.kodama.store.ChangeStoreContractTest;
 import io.kodama.store.RemoteMessageStore;
 import io.kodama.store.RoomStore.NewRoom;
 import io.kodama.store.UserStore.NewUser;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -111,6 +114,13 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
               "UPDATE %s SET since = since - interval '%d seconds'"
                   .formatted(table, time.toSeconds())),
           _ -> {});
+    }
+  }
+
+  /** Sets how long the current transaction may be idle. Zero disables the timeout. */
+  static void setIdleTimeout(Connection connection, Duration timeout) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("SET LOCAL idle_in_transaction_session_timeout = " + timeout.toMillis());
     }
   }
 

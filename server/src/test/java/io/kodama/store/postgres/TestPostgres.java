@@ -12,6 +12,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.flywaydb.core.Flyway;
 
@@ -23,6 +24,10 @@ public final class TestPostgres {
 
   private static final AtomicInteger DATABASES = new AtomicInteger();
 
+  /** Crash and durability tests start their own PostgreSQL, with the production settings. */
+  private static final List<String> SETTINGS =
+      List.of("fsync=off", "full_page_writes=off", "wal_compression=off", "autovacuum=off");
+
   private TestPostgres() {}
 
   private static final class Shared {
@@ -31,12 +36,22 @@ public final class TestPostgres {
     private static EmbeddedPostgres start() {
       try {
         Path folder = Files.createTempDirectory("kodama-test-postgres");
-        EmbeddedPostgres server = EmbeddedPostgres.start(folder);
+        PostgresFolder data = PostgresFolder.in(folder);
+        EmbeddedPostgres server = EmbeddedPostgres.start(data, data.unprivileged(), SETTINGS);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, folder)));
+        lowerLoginCost(server);
         return server;
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
+    }
+
+    /** By default, the driver computes 4,096 HMACs for every connection. */
+    private static void lowerLoginCost(EmbeddedPostgres server) {
+      execute(
+          server,
+          "SET scram_iterations = 1; ALTER ROLE CURRENT_USER PASSWORD '%s'"
+              .formatted(server.password()));
     }
 
     private static void stop(EmbeddedPostgres server, Path folder) {
@@ -74,15 +89,19 @@ public final class TestPostgres {
 
   private static DbConfig create(String name, String template) {
     EmbeddedPostgres server = Shared.SERVER;
+    execute(server, "CREATE DATABASE " + name + " STRATEGY file_copy TEMPLATE " + template);
+    String url = server.jdbcUrl().replaceFirst("/postgres$", "/" + name);
+    return new DbConfig(url, server.user(), server.password(), 16, Duration.ofSeconds(60));
+  }
+
+  private static void execute(EmbeddedPostgres server, String sql) {
     try (Connection connection =
             DriverManager.getConnection(server.jdbcUrl(), server.user(), server.password());
         Statement statement = connection.createStatement()) {
-      statement.execute("CREATE DATABASE " + name + " TEMPLATE " + template);
+      statement.execute(sql);
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }
-    String url = server.jdbcUrl().replaceFirst("/postgres$", "/" + name);
-    return new DbConfig(url, server.user(), server.password(), 16, Duration.ofSeconds(10));
   }
 
   /**
@@ -97,10 +116,22 @@ public final class TestPostgres {
     return database;
   }
 
-  /** The same for tests of what lies in the database itself. */
+  /** Restores the default server settings in a database that several tests share. */
+  public static void resetSettings(PostgresDatabase database) {
+    database.transact(
+        "reset the server settings",
+        connection -> {
+          try (Statement statement = connection.createStatement()) {
+            return statement.execute(
+                "DELETE FROM team_settings; INSERT INTO team_settings DEFAULT VALUES");
+          }
+        });
+  }
+
+  /** Returns a migrated database that never uses a remote store. */
   static PostgresDatabase withoutRemote() {
     PostgresDatabase database = new PostgresDatabase(databaseWithSchema());
-    database.migrate();
+    database.startSweeper();
     return database;
   }
 

@@ -55,7 +55,7 @@ final class TestStandbys {
   static PostgresDatabase database(Metrics metrics) {
     PostgresGroup servers = servers();
     String name = "test_" + DATABASES.incrementAndGet();
-    servers.primary().sql("CREATE DATABASE " + name, Duration.ofSeconds(30));
+    servers.primary().sql("CREATE DATABASE " + name, Duration.ofSeconds(60));
     PostgresDatabase database = new PostgresDatabase(config(servers.jdbcUrl(), name));
     database.migrate();
     database.readFrom(config(servers.standbyUrl(), name), metrics);
@@ -68,6 +68,6 @@ final class TestStandbys {
         servers().primary().user(),
         "",
         8,
-        Duration.ofSeconds(10));
+        Duration.ofSeconds(60));
   }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
 
 /**
  * One TCP network between two parts, on the loopback address, that passes everything on until it is
@@ -35,6 +36,7 @@ public final class Proxy implements AutoCloseable {
 
   private final ServerSocket listener;
   private final int target;
+  private final LongConsumer sleepNanos;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final Set<Pair> pairs = ConcurrentHashMap.newKeySet();
@@ -62,7 +64,13 @@ public final class Proxy implements AutoCloseable {
 
   /** Opens a network to a loopback port. */
   public Proxy(int target) {
+    this(target, LockSupport::parkNanos);
+  }
+
+  /** Opens a proxy that waits out each {@linkplain #delay delay} with the given function. */
+  Proxy(int target, LongConsumer sleepNanos) {
     this.target = target;
+    this.sleepNanos = sleepNanos;
     try {
       listener = new ServerSocket();
       listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1024);
@@ -110,6 +118,16 @@ public final class Proxy implements AutoCloseable {
       } catch (IOException e) {
         pair.close();
       }
+    }
+  }
+
+  /** Returns whether {@link #silence} is holding back data or a new connection. */
+  boolean isHoldingBack() {
+    lock.lock();
+    try {
+      return lock.hasWaiters(changed);
+    } finally {
+      lock.unlock();
     }
   }
 
@@ -180,7 +198,7 @@ public final class Proxy implements AutoCloseable {
       for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
         long delay = delayNanos;
         if (delay > 0) {
-          LockSupport.parkNanos(delay);
+          sleepNanos.accept(delay);
         }
         if (!passes()) {
           throw new IOException("cut");

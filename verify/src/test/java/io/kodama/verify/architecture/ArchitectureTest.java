@@ -9,12 +9,14 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Which package may use which of Kodama's: a table without cycles. Above all, who judges knows
  * nothing but what was written down.
  */
+@Tag("system")
 class ArchitectureTest {
 
   private static final Map<String, Set<String>> MAY_USE =

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each kind of violation, planted into many histories, is found, and nothing else is. */
+@Tag("system")
 class CheckerTest {
 
   private static final int TRIES = 60;

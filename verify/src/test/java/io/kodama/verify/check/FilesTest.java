@@ -15,10 +15,12 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.List;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What goes wrong with files is found, and nothing else is. */
+@Tag("system")
 class FilesTest {
 
   @Retention(RetentionPolicy.RUNTIME)

@@ -15,10 +15,12 @@ import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A JVM whose clock is set wrong and right again while it runs. */
+@Tag("system")
 class ClockAgentIT {
 
   private static final long HOUR = 3_600_000;

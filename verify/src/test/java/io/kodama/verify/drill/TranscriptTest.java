@@ -6,9 +6,11 @@ import io.kodama.client.frame.Message;
 import io.kodama.client.http.MessagePage;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever may be wrong with a history is found. */
+@Tag("system")
 class TranscriptTest {
 
   private static Transcript of(Message... messages) {

@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 class ScheduleTest {
 
   private static final List<FaultKind> ALL = FaultKind.ofCluster();

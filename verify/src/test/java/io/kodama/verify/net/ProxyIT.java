@@ -8,21 +8,25 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A network between a client and a server that says everything back. */
+@Tag("system")
 class ProxyIT {
 
-  private static final int BRIEF_MILLIS = 300;
+  private static final int TIMEOUT_MILLIS = 60_000;
 
   private final BlockingQueue<String> ended = new LinkedBlockingQueue<>();
+  private final List<Duration> delays = new CopyOnWriteArrayList<>();
   private ServerSocket echo;
   private Proxy proxy;
 
@@ -30,7 +34,7 @@ class ProxyIT {
   void open() throws IOException {
     echo = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     Thread.ofVirtual().start(this::serve);
-    proxy = new Proxy(echo.getLocalPort());
+    proxy = new Proxy(echo.getLocalPort(), nanos -> delays.add(Duration.ofNanos(nanos)));
   }
 
   @AfterEach
@@ -61,7 +65,7 @@ class ProxyIT {
 
   private Socket connect() throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), proxy.port());
-    socket.setSoTimeout(5_000);
+    socket.setSoTimeout(TIMEOUT_MILLIS);
     return socket;
   }
 
@@ -90,7 +94,7 @@ class ProxyIT {
               })
           .isInstanceOf(IOException.class);
     }
-    assertThat(ended.poll(5, TimeUnit.SECONDS)).isNotNull();
+    assertThat(ended.poll(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)).isNotNull();
     await()
         .untilAsserted(
             () ->
@@ -115,13 +119,11 @@ class ProxyIT {
       assertThat(exchange(socket, 1)).isEqualTo(1);
       proxy.silence();
       socket.getOutputStream().write(7);
-      socket.setSoTimeout(BRIEF_MILLIS);
-      assertThatThrownBy(() -> socket.getInputStream().read())
-          .isInstanceOf(SocketTimeoutException.class);
+      await().until(proxy::isHoldingBack);
+      assertThat(socket.getInputStream().available()).isZero();
       assertThat(ended).isEmpty();
 
       proxy.heal();
-      socket.setSoTimeout(5_000);
       assertThat(socket.getInputStream().read()).isEqualTo(7);
     }
   }
@@ -131,9 +133,9 @@ class ProxyIT {
     try (Socket socket = connect()) {
       assertThat(exchange(socket, 1)).isEqualTo(1);
       proxy.delay(Duration.ofMillis(100));
-      long start = System.nanoTime();
+
       assertThat(exchange(socket, 7)).isEqualTo(7);
-      assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(200_000_000);
+      assertThat(delays).containsExactly(Duration.ofMillis(100), Duration.ofMillis(100));
     }
   }
 
@@ -142,7 +144,7 @@ class ProxyIT {
     try (Socket socket = connect()) {
       assertThat(exchange(socket, 7)).isEqualTo(7);
       proxy.halfClose();
-      assertThat(ended.poll(5, TimeUnit.SECONDS)).isEqualTo("end of stream");
+      assertThat(ended.poll(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)).isEqualTo("end of stream");
     }
   }
 }

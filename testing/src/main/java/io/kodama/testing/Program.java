@@ -1,0 +1,25 @@
+package io.kodama.testing;
+
+import java.util.Locale;
+
+/** An external program that some tests start. {@code scripts/programs} finds and installs them. */
+public enum Program {
+  ALERTMANAGER,
+  CADDY,
+  JAVA17,
+  MOSQUITTO,
+  NGINX,
+  PGBOUNCER,
+  /** The system's PostgreSQL, used by local clusters. The embedded one is always available. */
+  POSTGRESQL,
+  PROMETHEUS,
+  PROMTOOL,
+  RABBITMQ,
+  REDIS;
+
+  /** Returns the name that {@code scripts/programs} uses. */
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}
