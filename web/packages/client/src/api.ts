@@ -385,6 +385,18 @@ export class KodamaApi {
     return this.#calls.call("POST", `${roomPath(roomId)}/unread`, { seq }, options);
   }
 
+  /**
+   * Reports mentions of the caller as seen: at most 200 messages, or all of the room. Moving a read marker
+   * does not do this. Idempotent.
+   */
+  markMentionsRead(
+    roomId: string,
+    which: { readonly seqs: readonly number[] } | { readonly all: true },
+    options?: CallOptions,
+  ): Promise<void> {
+    return this.#calls.call("POST", `${roomPath(roomId)}/mentions/read`, which, options);
+  }
+
   /** Messages that name the caller, `@all` included, newest first, as they are now. */
   mentions(range: PageRange = {}, options?: CallOptions): Promise<MessageList> {
     return this.#calls.call("GET", query("/mentions", { ...range }), undefined, options);

@@ -27,6 +27,7 @@ import { DEFAULT_TIMING, type Timing } from "./timing.js";
 import type {
   ConnectionState,
   CursorStore,
+  Feature,
   KodamaEvents,
   Locks,
   MarkedUnread,
@@ -58,6 +59,8 @@ export interface ClientOptions {
   readonly cursors?: CursorStore | undefined;
   /** As for `Session`; give both the same. */
   readonly locks?: Locks | undefined;
+  /** Optional parts of the protocol to request; default: none. `welcome` lists the accepted ones. */
+  readonly features?: readonly Feature[] | undefined;
   /** Default `live`. */
   readonly startAt?: StartAt | undefined;
   /** Most messages of one room that are caught up with after an absence; default: all. */
@@ -139,6 +142,7 @@ export class KodamaClient {
       ...common,
       url: options.url ?? liveUrl(this.api.baseUrl),
       tokens: session,
+      features: options.features,
       webSocket,
       wakeUps: options.wakeUps ?? globalThis,
       onWelcome: (link, welcome) => this.#welcomed(link, welcome),
@@ -486,6 +490,11 @@ export class KodamaClient {
       case "unread": {
         const { type: _, ...mark } = frame;
         this.#unread(mark);
+        break;
+      }
+      case "state": {
+        const { type: _, ...change } = frame;
+        this.#events.emit("state", change);
         break;
       }
       case "typing":

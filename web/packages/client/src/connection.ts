@@ -1,7 +1,7 @@
 import { CloseCode } from "./close-codes.js";
 import { type ClientFrame, parseFrames, type ServerFrame, writeFrame } from "./frames.js";
 import { monotonicMs, Timer, type Timing } from "./timing.js";
-import type { ErrorCode } from "./types.js";
+import type { ErrorCode, Feature } from "./types.js";
 
 /** How a connection ended. */
 export interface ConnectionEnd {
@@ -17,6 +17,7 @@ export interface ConnectionOptions {
   readonly url: string;
   readonly deviceId: string;
   readonly token: string;
+  readonly features?: readonly Feature[] | undefined;
   readonly webSocket: typeof WebSocket;
   readonly timing: Timing;
   /** Each frame but `pong`, in order. Not called after the end. */
@@ -75,8 +76,16 @@ export class Connection implements Link {
   }
 
   #hello(token: string): boolean {
-    const { deviceId } = this.#options;
-    return this.send({ type: "hello", token, deviceId, batch: true, changes: true, people: true });
+    const { deviceId, features } = this.#options;
+    return this.send({
+      type: "hello",
+      token,
+      deviceId,
+      batch: true,
+      changes: true,
+      people: true,
+      features,
+    });
   }
 
   send(frame: ClientFrame): boolean {

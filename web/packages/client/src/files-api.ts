@@ -9,6 +9,7 @@ import type {
   StoredFiles,
   UploadOptions,
 } from "./types.js";
+import { checkReadable } from "./upload.js";
 
 /** From here on a file is worth more than one request. */
 const LARGE_BYTES = 1 << 20;
@@ -28,9 +29,10 @@ export class FilesApi {
   /**
    * Sends a file, however long that takes; without a name, under that of a `File`. A large one goes on
    * where it stopped when its connection breaks, for as long as something arrives within a minute or so;
-   * then this rejects, and `upload` goes on later.
+   * then this rejects, and `upload` goes on later. Rejects with a `DOMException` if the file cannot be read.
    */
   async send(roomId: string, file: Blob, options: UploadOptions = {}): Promise<Attachment> {
+    await checkReadable(file);
     const name = options.name ?? (file instanceof File ? file.name : undefined);
     if (file.size >= LARGE_BYTES || options.upload !== undefined) {
       // What cannot be loaded now, as without a connection, is not worth failing for: then it is one request.
@@ -40,7 +42,12 @@ export class FilesApi {
         return this.uploaded(upload, options);
       }
     }
-    return this.#calls.upload(query(path(roomId), { name }), file, options);
+    try {
+      return await this.#calls.upload(query(path(roomId), { name }), file, options);
+    } catch (error) {
+      await checkReadable(file);
+      throw error;
+    }
   }
 
   /** Has the server forget what has arrived of a file, by what `onUpload` told. */

@@ -2,6 +2,7 @@ import { fromWire, toWire } from "./json.js";
 import type {
   ChangePage,
   ErrorCode,
+  Feature,
   Keep,
   LiveEvent,
   MarkedUnread,
@@ -10,6 +11,7 @@ import type {
   Placement,
   ReadMark,
   RoomChange,
+  StateChange,
   Typing,
   User,
   UserPresence,
@@ -18,7 +20,15 @@ import type {
 
 /** What the client says, with its keys in camelCase. */
 export type ClientFrame =
-  | { type: "hello"; token: string; deviceId: string; batch: true; changes: true; people: true }
+  | {
+      type: "hello";
+      token: string;
+      deviceId: string;
+      batch: true;
+      changes: true;
+      people: true;
+      features?: readonly Feature[] | undefined;
+    }
   | ({ type: "send"; fileIds?: readonly string[] } & Pick<
       OutboxEntry,
       "clientId" | "roomId" | "content" | "messageType"
@@ -45,6 +55,7 @@ export type ServerFrame =
       })
   | ({ type: "read" } & ReadMark)
   | ({ type: "unread" } & MarkedUnread)
+  | ({ type: "state" } & StateChange)
   | ({ type: "typing" } & Typing)
   | ({ type: "presence" } & UserPresence)
   | { type: "people"; users: readonly User[] }
@@ -143,6 +154,7 @@ const CHECKS = new Map<string, (frame: Fields) => boolean>([
   ],
   ["read", (f) => text(f["roomId"], f["userId"]) && count(f["seq"])],
   ["unread", (f) => text(f["roomId"]) && count(f["readSeq"], f["unread"])],
+  ["state", (f) => text(f["changed"])],
   ["typing", (f) => text(f["roomId"], f["userId"]) && typeof f["isTyping"] === "boolean"],
   ["presence", (f) => text(f["userId"], f["status"])],
   ["people", (f) => Array.isArray(f["users"]) && f["users"].every(isUser)],

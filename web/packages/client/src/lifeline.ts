@@ -5,11 +5,19 @@ import { UnauthenticatedError } from "./errors.js";
 import type { ServerFrame } from "./frames.js";
 import { Cell } from "./readable.js";
 import { monotonicMs, Timer, type Timing } from "./timing.js";
-import type { AccessToken, ConnectionState, StopReason, TokenSource, Welcome } from "./types.js";
+import type {
+  AccessToken,
+  ConnectionState,
+  Feature,
+  StopReason,
+  TokenSource,
+  Welcome,
+} from "./types.js";
 
 export interface LifelineOptions {
   readonly url: string;
   readonly tokens: TokenSource;
+  readonly features?: readonly Feature[] | undefined;
   readonly webSocket: typeof WebSocket;
   /** Where `online`, `offline` and `visibilitychange` are heard. */
   readonly wakeUps: Partial<EventTarget>;
@@ -167,11 +175,12 @@ export class Lifeline {
 
   #open(deviceId: string, token: string, attempt: Attempt): Connection {
     attempt.movingAtMs = undefined;
-    const { url, webSocket, timing, onError, onFrame, onWelcome } = this.#options;
+    const { url, features, webSocket, timing, onError, onFrame, onWelcome } = this.#options;
     const connection = new Connection({
       url,
       deviceId,
       token,
+      features,
       webSocket,
       timing,
       onError,

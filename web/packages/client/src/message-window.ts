@@ -1,3 +1,4 @@
+import { isInRoom } from "./placement.js";
 import { newer } from "./present.js";
 import { SeqCursor } from "./seq-cursor.js";
 import type { Message, MessagePage } from "./types.js";
@@ -122,7 +123,8 @@ export class MessageWindow {
   /** Lets go of what is farthest from the reader, where there is too much. */
   trim(): void {
     const { first } = this;
-    if (!first || this.#messages.length <= MAX_KEPT) {
+    // Thread replies do not count: a long thread would push out every message that the room shows.
+    if (!first || this.#messages.filter(isInRoom).length <= MAX_KEPT) {
       return;
     }
     if (this.#readingSeq - first.seq >= this.lastSeq - this.#readingSeq) {

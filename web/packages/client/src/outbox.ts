@@ -51,6 +51,8 @@ export class Outbox {
   readonly #entries = new Computed<readonly OutboxEntry[]>(() =>
     Array.from(this.#items.values(), (item) => item.entry),
   );
+  /** Acked messages that `forgetAcked` dropped, at most `MAX_ACKED`. The server can still reject them. */
+  #forgotten: readonly OutboxItem[] = [];
   #acked = 0;
   #isClosed = false;
 
@@ -222,12 +224,15 @@ export class Outbox {
     for (const item of [...this.#items.values()]) {
       if (item.entry.roomId === roomId && item.entry.state === "acked") {
         this.#drop(item);
+        this.#forgotten = [...this.#forgotten, item].slice(-MAX_ACKED);
       }
     }
   }
 
   refused(frame: ErrorFrame & { readonly clientId: string }): void {
-    const item = this.#items.get(frame.clientId);
+    const item =
+      this.#items.get(frame.clientId) ??
+      this.#forgotten.find(({ entry }) => entry.clientId === frame.clientId);
     if (!item || item.entry.state === "refused") {
       return;
     }
@@ -325,11 +330,13 @@ export class Outbox {
   #refuse(item: OutboxItem, refusal: Refusal): void {
     this.#lanes.remove(item);
     item.timer.stop();
-    if (item.entry.state === "acked") {
+    const { clientId, state } = item.entry;
+    if (state === "acked" && this.#items.has(clientId)) {
       this.#acked--;
     }
+    this.#items.set(clientId, item);
     this.#become(item, { state: "refused", refusal });
-    this.#settle(item.entry.clientId, new RefusedError(refusal.code, refusal.message));
+    this.#settle(clientId, new RefusedError(refusal.code, refusal.message));
     this.#keep(item);
     this.#lanes.pump();
   }

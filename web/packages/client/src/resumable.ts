@@ -2,6 +2,7 @@ import { Backoff } from "./backoff.js";
 import { NetworkError, ProblemError } from "./errors.js";
 import type { HttpCalls } from "./http.js";
 import type { UploadOptions } from "./types.js";
+import { checkReadable } from "./upload.js";
 
 /** What a server of an earlier version says to the first request. */
 const UNKNOWN = new Set([404, 405]);
@@ -71,6 +72,7 @@ export async function sendResumably(
         [isAnew, address, offset] = [true, undefined, 0];
         continue;
       }
+      await checkReadable(file);
       if (signal?.aborted || !mayPass(error) || backoff.failures >= MOST_FAILURES) {
         throw error;
       }

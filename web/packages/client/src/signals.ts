@@ -103,10 +103,17 @@ export class Signals {
     }
   }
 
-  /** What this device said before must not undo it with the next connection. */
-  heardUnread({ roomId }: MarkedUnread): void {
+  /**
+   * An earlier read must not undo this after a reconnect. While offline, the messages before the new
+   * marker stay read.
+   */
+  heardUnread({ roomId, readSeq }: MarkedUnread): void {
+    const seq = this.#reads.get(roomId) ?? 0;
     this.#reads.delete(roomId);
     this.#unsent.delete(roomId);
+    if (!this.#link) {
+      this.read(roomId, Math.min(seq, readSeq));
+    }
   }
 
   #fulfilled(roomId: string, seq: number): void {

@@ -1,9 +1,16 @@
-import { KodamaError } from "./errors.js";
+import { KodamaError, ProblemError } from "./errors.js";
 import { newer, Present } from "./present.js";
 import { Preview } from "./preview.js";
 import { Computed } from "./readable.js";
 import type { TimelineSource } from "./timeline.js";
-import type { Message, MessagePage, OutboxEntry, Readable, ThreadView } from "./types.js";
+import type {
+  HistoryRange,
+  Message,
+  MessagePage,
+  OutboxEntry,
+  Readable,
+  ThreadView,
+} from "./types.js";
 
 /** Replies in a page. */
 const PAGE = 100;
@@ -20,9 +27,9 @@ export type ThreadSource = Omit<TimelineSource, "api"> & {
 };
 
 /**
- * A message and the replies to it, as a page shows them: it loads the newest replies by itself, older
- * ones when asked, and takes live ones in. Each is as it is now, and what is on its way is there too.
- * It is made of a `KodamaClient`.
+ * A message and a window of its replies, without gaps. The window starts at the newest replies or around
+ * a given one, and grows in both directions on request. New replies are appended unless `hasAfter`.
+ * Edits, deletions and unsent replies are included. Loads never reject: see `error` in the view.
  */
 export class Thread implements Readable<ThreadView> {
   readonly roomId: string;
@@ -41,15 +48,27 @@ export class Thread implements Readable<ThreadView> {
   #status: ThreadView["status"] = "loading";
   #error: Error | undefined;
   #hasBefore = false;
+  #hasAfter = false;
   #isLoadingBefore = false;
+  #isLoadingAfter = false;
   #isLoading = false;
+  /** Where the last requested window is; undefined for the newest replies. */
+  #aroundSeq: number | undefined;
+  /** Counts requested windows, so that responses for an earlier one are ignored. */
+  #generation = 0;
   /** The highest `seq` of a reply that is known to exist. */
   #knownSeq = 0;
   /** Replies may have been missed. */
   #isUnsure = false;
 
-  /** Of the message that begins it. Close it when it is not shown any more. */
-  constructor(of: { source(): ThreadSource }, roomId: string, rootSeq: number) {
+  /**
+   * Starts loading at once. Call `close` when the thread is no longer shown.
+   *
+   * @param of a `KodamaClient`
+   * @param rootSeq the message that starts the thread
+   * @param aroundSeq where the first window is, as in `loadAround`; by default at the newest replies
+   */
+  constructor(of: { source(): ThreadSource }, roomId: string, rootSeq: number, aroundSeq?: number) {
     const client = of.source();
     this.roomId = roomId;
     this.rootSeq = rootSeq;
@@ -58,9 +77,9 @@ export class Thread implements Readable<ThreadView> {
     this.get = this.#view.get;
     this.subscribe = this.#view.subscribe;
     this.#present = new Present(client.changes, roomId, {
-      first: () => this.#root?.seq,
+      first: () => rootSeq,
       replace: (states) => this.#replace(states),
-      readAnew: () => void this.#begin(),
+      readAnew: () => this.#reload(),
       since: (range) => client.api.changes.since(roomId, range, { signal: this.#abort.signal }),
     });
     this.#preview = new Preview(client.pendingChanges, roomId, client.userId, () =>
@@ -82,11 +101,11 @@ export class Thread implements Readable<ThreadView> {
       client.on("welcome", () => missed({ roomId })),
       client.on("restored", (room) => {
         if (room.roomId === roomId) {
-          void this.#begin();
+          this.#reload();
         }
       }),
     ];
-    void this.#begin();
+    void this.#begin(aroundSeq);
   }
 
   /** Loads the replies before the oldest one here. Does nothing while it does so, or none is there. */
@@ -112,12 +131,51 @@ export class Thread implements Readable<ThreadView> {
     this.#view.changed();
   }
 
+  /** Loads the next page of newer replies. Does nothing unless `hasAfter`, or while it is loading one. */
+  async loadAfter(): Promise<void> {
+    const afterSeq = this.#lastSeq;
+    if (!this.#hasAfter || this.#isLoadingAfter) {
+      return;
+    }
+    this.#isLoadingAfter = true;
+    this.#view.changed();
+    try {
+      const page = await this.#page({ afterSeq });
+      if (this.#lastSeq === afterSeq) {
+        this.#append(page.messages);
+        this.#hasAfter = page.hasMore && page.messages.length > 0;
+        this.#present.joined(page.rev);
+      }
+      this.#error = undefined;
+    } catch (error) {
+      this.#failed(error);
+    }
+    this.#isLoadingAfter = false;
+    this.#view.changed();
+    await this.#catchUp();
+  }
+
+  /**
+   * Replaces the window with the replies around `seq`, which need not be a reply itself, or with the
+   * newest replies if the room has no such `seq`. Of several overlapping calls the last one wins.
+   */
+  loadAround(seq: number): Promise<void> {
+    return this.#begin(seq);
+  }
+
+  /** Replaces the window with the newest replies, unless it already ends with them. */
+  async loadNewest(): Promise<void> {
+    if (this.#hasAfter || (this.#isLoading && this.#aroundSeq !== undefined)) {
+      await this.#begin(undefined);
+    }
+  }
+
   /** After `failed`: tries again. (It also does so by itself after each reconnect.) */
   retry(): void {
     if (this.#status === "failed") {
       this.#status = "loading";
       this.#view.changed();
-      void this.#begin();
+      void this.#begin(this.#aroundSeq);
     }
   }
 
@@ -126,6 +184,15 @@ export class Thread implements Readable<ThreadView> {
     for (const end of this.#ends) {
       end();
     }
+  }
+
+  get #lastSeq(): number {
+    return this.#replies.at(-1)?.seq ?? this.rootSeq;
+  }
+
+  /** Whether the window should end with the newest reply but may not. */
+  get #isBehind(): boolean {
+    return !this.#hasAfter && (this.#isUnsure || this.#knownSeq > this.#lastSeq);
   }
 
   #compute(): ThreadView {
@@ -139,6 +206,8 @@ export class Thread implements Readable<ThreadView> {
       pending: this.#pending(),
       hasBefore: this.#hasBefore,
       loadingBefore: this.#isLoadingBefore,
+      hasAfter: this.#hasAfter,
+      loadingAfter: this.#isLoadingAfter,
       ...(this.#error && { error: this.#error }),
     };
   }
@@ -173,36 +242,57 @@ export class Thread implements Readable<ThreadView> {
     if (message.roomId !== this.roomId || message.threadSeq !== this.rootSeq) {
       return;
     }
+    const isNext =
+      this.#status === "ready" && !(this.#isLoading || this.#hasAfter || this.#isBehind);
     this.#knownSeq = Math.max(this.#knownSeq, message.seq);
-    if (this.#status === "ready" && !this.#isLoading) {
+    if (isNext) {
       this.#append([message]);
       this.#view.changed();
+    } else {
+      void this.#catchUp();
     }
   }
 
   #append(messages: readonly Message[]): void {
-    const last = this.#replies.at(-1)?.seq ?? 0;
+    const last = this.#lastSeq;
     this.#replies = [...this.#replies, ...messages.filter((message) => message.seq > last)];
   }
 
-  /** The root and the newest replies, instead of what is here. */
-  async #begin(): Promise<void> {
-    if (this.#isLoading) {
-      return;
-    }
+  /** The server was restored from a backup: what is known of the thread may be wrong. */
+  #reload(): void {
+    this.#knownSeq = 0;
+    void this.#begin(this.#hasAfter ? this.#lastSeq : undefined);
+  }
+
+  /** Loads the root and a new window of replies. */
+  async #begin(aroundSeq: number | undefined): Promise<void> {
+    const generation = ++this.#generation;
+    this.#aroundSeq = aroundSeq;
     this.#isLoading = true;
-    const { roomId, rootSeq } = this;
     try {
+      const around =
+        aroundSeq === undefined ? undefined : await this.#page({ aroundSeq }).catch(ignoreNotFound);
       // The replies first: what changes until the root is read is then a change of both.
-      const page = await this.#page({});
-      this.#root = await this.#client.api.changes.message(roomId, rootSeq);
+      const page = around ?? (await this.#page({}));
+      // The root may have expired before its replies.
+      const root = await this.#client.api.changes
+        .message(this.roomId, this.rootSeq)
+        .catch(ignoreNotFound);
+      if (generation !== this.#generation) {
+        return;
+      }
+      this.#root = root;
       this.#replies = page.messages;
-      this.#hasBefore = page.hasMore;
+      this.#hasBefore = page.hasBefore ?? page.hasMore;
+      this.#hasAfter = page.hasAfter ?? false;
       this.#present.begin(page.rev);
       this.#status = "ready";
       this.#error = undefined;
     } catch (error) {
-      this.#status = this.#root ? "ready" : "failed";
+      if (generation !== this.#generation) {
+        return;
+      }
+      this.#status = this.#status === "ready" ? "ready" : "failed";
       this.#failed(error);
     }
     this.#isLoading = false;
@@ -212,23 +302,27 @@ export class Thread implements Readable<ThreadView> {
 
   /** Loads the replies after the newest one here, as long as there may be some. */
   async #catchUp(): Promise<void> {
-    const isBehind = () => this.#isUnsure || this.#knownSeq > (this.#replies.at(-1)?.seq ?? 0);
-    if (this.#isLoading || this.#status !== "ready") {
+    if (this.#isLoading || this.#status !== "ready" || !this.#isBehind) {
       return;
     }
+    const generation = this.#generation;
+    const isCurrent = () => generation === this.#generation && !this.#abort.signal.aborted;
     this.#isLoading = true;
     try {
-      for (let tries = 0; isBehind() && !this.#abort.signal.aborted; ) {
-        const before = this.#replies.length;
-        const page = await this.#page({ afterSeq: this.#replies.at(-1)?.seq ?? this.rootSeq });
+      for (let tries = 0; isCurrent() && this.#isBehind; ) {
+        const afterSeq = this.#lastSeq;
+        const page = await this.#page({ afterSeq });
+        if (!isCurrent()) {
+          return;
+        }
         this.#append(page.messages);
         this.#present.joined(page.rev);
         this.#isUnsure = page.hasMore;
-        tries = this.#replies.length > before ? 0 : tries + 1;
+        tries = this.#lastSeq > afterSeq ? 0 : tries + 1;
         if (tries > MAX_RELOADS) {
           throw new KodamaError(`the thread ends before ${this.#knownSeq}`);
         }
-        if (isBehind() && tries > 0) {
+        if (this.#isBehind && tries > 0) {
           await new Promise((resolve) => setTimeout(resolve, RELOAD_MS * tries));
         }
       }
@@ -236,17 +330,25 @@ export class Thread implements Readable<ThreadView> {
     } catch (error) {
       this.#failed(error); // The next connection tries again.
     }
-    this.#isLoading = false;
-    this.#view.changed();
+    if (isCurrent()) {
+      this.#isLoading = false;
+      this.#view.changed();
+    }
   }
 
   #failed(error: unknown): void {
     this.#error = error instanceof Error ? error : new Error(String(error));
   }
 
-  #page(range: { readonly beforeSeq?: number; readonly afterSeq?: number }): Promise<MessagePage> {
+  #page(range: HistoryRange): Promise<MessagePage> {
     const { roomId, rootSeq: threadSeq } = this;
     const { signal } = this.#abort;
     return this.#client.api.messages(roomId, { threadSeq, limit: PAGE, ...range }, { signal });
+  }
+}
+
+function ignoreNotFound(error: unknown): undefined {
+  if (!(error instanceof ProblemError && error.status === 404)) {
+    throw error;
   }
 }

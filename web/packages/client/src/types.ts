@@ -19,6 +19,8 @@ export interface User {
   readonly displayName: string;
   /** Whether they were removed. */
   readonly former?: boolean;
+  /** Whether the account is deactivated: the user cannot sign in or read messages. */
+  readonly deactivated?: boolean;
   /** There when it is a program and nobody. */
   readonly bot?: true;
   /** How the name is said, in kana or Latin letters: to sort and find people by. */
@@ -265,6 +267,13 @@ export interface Room {
   /** How far the caller has read. */
   readonly readSeq: number;
   readonly unread: number;
+  /** The number of the caller's unread mentions, at most 100. Only for members, like the next three. */
+  readonly unreadMentions?: number;
+  /** Those mentions, newest first. */
+  readonly mentions?: readonly UnreadMention[];
+  /** The number of followed threads that have unread replies. */
+  readonly unreadThreads?: number;
+  readonly notificationSettings?: RoomNotificationSettings;
   readonly lastMessage?: Message;
   /** Null when the caller is not a member (a channel that may be joined). */
   readonly role: Role | null;
@@ -275,6 +284,15 @@ export interface Room {
   readonly eventsFrom?: EventsFrom;
   /** The other one in a direct room. */
   readonly peer?: User;
+}
+
+/** A message that mentions the caller and that no client has reported as seen. */
+export interface UnreadMention {
+  readonly seq: number;
+  /** The author. */
+  readonly userId?: string;
+  /** Present if the message is a reply. */
+  readonly threadSeq?: number;
 }
 
 /** A public channel that anyone may join. */
@@ -987,6 +1005,8 @@ export interface FoundMessage extends Message {
 export interface FoundMessages {
   readonly messages: readonly FoundMessage[];
   readonly nextCursor?: string;
+  /** The server is still building its search index, so messages may be missing. */
+  readonly incomplete?: boolean;
 }
 
 export interface SearchOptions extends CallOptions, PageRange {
@@ -1505,6 +1525,26 @@ export interface Welcome {
   readonly rooms: readonly RoomPosition[];
   /** Whether there are others, to be read with `api.rooms`. */
   readonly moreRooms: boolean;
+  /** The requested features that the server supports. */
+  readonly features?: readonly string[];
+}
+
+/** An optional part of the protocol. `state` enables the `state` event. */
+export type Feature = "state";
+
+/** The user changed their own state on some device, possibly this one. Fetch the current value. */
+export interface StateChange {
+  /** `all` means that the server may have lost such events. Ignore unknown values. */
+  readonly changed:
+    | "mentions"
+    | "threads"
+    | "saved"
+    | "room_settings"
+    | "settings"
+    | "all"
+    | (string & {});
+  /** Present with `mentions`, `threads` and `room_settings`. */
+  readonly roomId?: string;
 }
 
 /** A message by its place. */
@@ -1583,6 +1623,8 @@ export interface KodamaEvents {
   read: ReadMark;
   /** On another device, or by the HTTP API on this one. */
   unread: MarkedUnread;
+  /** Requires the feature `state`. Not repeated after a reconnect. */
+  state: StateChange;
   /** `isTyping: false` comes by itself when nothing was heard for a while. */
   typing: Typing;
   presence: UserPresence;
@@ -1657,12 +1699,8 @@ export interface OutboxStore<Item extends StoredItem = StoredEntry> {
 }
 
 /** One thread as a page shows it. */
-export interface ThreadView
-  extends Pick<
-    TimelineView,
-    "status" | "messages" | "pending" | "hasBefore" | "loadingBefore" | "error"
-  > {
-  /** The message that begins it; it may be deleted. Absent until it is loaded. */
+export interface ThreadView extends TimelineView {
+  /** The message that starts the thread; it may be deleted. Absent until it is loaded, and once it has expired. */
   readonly root?: Message;
 }
 

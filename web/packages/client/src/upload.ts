@@ -83,3 +83,12 @@ function response(request: XMLHttpRequest): Response {
   const body = request.responseText === "" ? null : request.responseText;
   return new Response(body, { status: request.status, headers });
 }
+
+/**
+ * Rejects with the browser's `DOMException` for a folder, or for a file that was deleted or changed
+ * after it was chosen. A request reports these only as network errors.
+ */
+export async function checkReadable(file: Blob): Promise<void> {
+  // Both can have the size 0, and an empty slice is always readable.
+  await (file.size > 0 ? file.slice(0, 1) : file).arrayBuffer?.();
+}

@@ -14,7 +14,7 @@ interface Heard {
 /** A server that answers every call the same, and what it heard. */
 async function answering(listener: RequestListener, timeoutMs = 2_000) {
   const heard: Heard[] = [];
-  const http = createServer(async (request, response) => {
+  const http = createServer({ keepAliveTimeout: 0 }, async (request, response) => {
     let text = "";
     for await (const chunk of request) {
       text += chunk;

@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, it } from "vitest";
 import { ChangeFeed, type Changes } from "../src/change-feed.js";
 import type { ChangePage, ChangeRange, Message, Timeline } from "../src/index.js";
 import { Present } from "../src/present.js";
+import { elapse } from "./fake/clock.js";
 import { atEnd, Ear, startServer, until } from "./fake/harness.js";
 import { Random } from "./fake/random.js";
 import type { FakeServer, Fate } from "./fake/server.js";
@@ -207,7 +208,7 @@ describe("an old page and all changes", () => {
           server.change(ROOM, (room) => room.delete(seq));
         }
         if (random.chance(0.3)) {
-          await new Promise((resolve) => setTimeout(resolve, random.below(8)));
+          await elapse(random.below(8));
         }
       }
       server.faults.outgoing = () => "pass";

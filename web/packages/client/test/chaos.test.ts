@@ -7,6 +7,7 @@ import {
   LocalLocks,
   MemoryCursors,
 } from "../src/index.js";
+import { elapse } from "./fake/clock.js";
 import { Ear, FAST, startServer, until, upTo } from "./fake/harness.js";
 import { Random } from "./fake/random.js";
 import { type FakeServer, Faults } from "./fake/server.js";
@@ -115,7 +116,6 @@ class Person {
 describe("whatever happens", () => {
   it.each(upTo(Number(process.env["SEEDS"] ?? 5)))(
     "should keep every promise (seed %i)",
-    { timeout: 20_000 },
     async (seed) => {
       const random = new Random(seed);
       const server = await startServer();
@@ -131,7 +131,7 @@ describe("whatever happens", () => {
           person.reload();
         }
         if (random.chance(0.4)) {
-          await new Promise((resolve) => setTimeout(resolve, random.below(20)));
+          await elapse(random.below(20));
         }
       }
       // The weather clears; whoever is connected to something half dead finds out.

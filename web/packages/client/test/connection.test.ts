@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { type ConnectionState, KodamaClient, UnauthenticatedError } from "../src/index.js";
+import { elapse } from "./fake/clock.js";
 import { Ear, FAST, identity, startServer, until } from "./fake/harness.js";
 import type { FakeServer } from "./fake/server.js";
 
@@ -67,9 +68,15 @@ describe("connecting", () => {
   it("should spread its attempts over the whole wait", async () => {
     server.faults.refuseUpgrade = () => true;
     const ann = new Ear(server, "ann", { random: () => 0 });
-    await until(() => expect(server.history).toHaveLength(0));
-    await until(() => expect(ann.status).toBe("waiting"));
-    expect(waitMs(ann.client.connection.get())).toBeLessThanOrEqual(1);
+    const waits: number[] = [];
+    ann.client.connection.subscribe(() => {
+      if (ann.status === "waiting") {
+        waits.push(waitMs(ann.client.connection.get()));
+      }
+    });
+    await until(() => expect(waits).not.toEqual([]));
+    expect(server.history).toHaveLength(0);
+    expect(Math.max(...waits)).toBeLessThanOrEqual(1);
   });
 
   it("should give up a connection that is not welcomed", async () => {
@@ -278,7 +285,7 @@ describe("heartbeat", () => {
     await new Ear(server, "ann").online();
     for (let i = 0; i < 10; i++) {
       server.post("r1", "bob", "still here");
-      await new Promise((resolve) => setTimeout(resolve, 25));
+      await elapse(25);
     }
     expect(server.only.of("ping")).toEqual([]);
   });

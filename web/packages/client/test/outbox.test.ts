@@ -194,6 +194,19 @@ describe("refusals", () => {
     expect(ann.states(clientId)).toEqual(["queued", "sent", "acked", "refused"]);
   });
 
+  it("should keep an acked message that is rejected after the user was removed", async () => {
+    const ann = await new Ear(server, "ann").online();
+    server.faults.outgoing = (frame) => (frame.type === "message" ? "lose" : "pass");
+    const { clientId } = ann.client.send("r1", "last words");
+    await ann.client.acked(clientId);
+    server.only.send({ type: "room", room_id: "r1", change: "removed" });
+    await until(() => expect(ann.client.outbox.get()).toEqual([]));
+    server.only.send({ type: "error", code: "not_member", message: "", client_id: clientId });
+    await until(() =>
+      expect(ann.client.outbox.get()).toMatchObject([{ state: "refused", content: "last words" }]),
+    );
+  });
+
   it("should give up on a message that the server fails at again and again", async () => {
     const ann = await new Ear(server, "ann").online();
     server.faults.incoming = (frame) => (frame.type === "send" ? { error: "internal" } : "take");

@@ -14,7 +14,7 @@ class TusServer {
   isOld = false;
 
   constructor() {
-    this.#http = createServer((request, response) => {
+    this.#http = createServer({ keepAliveTimeout: 0 }, (request, response) => {
       const { method = "", url = "", headers } = request;
       this.asked.push(`${method} ${url.replace(/\?.*/, "").replace("/api/v1/rooms/5", "")}`);
       const upload = this.uploads.get(url);
@@ -101,6 +101,15 @@ describe("a large file", () => {
     ]);
     expect(told).toHaveBeenCalledExactlyOnceWith("/rooms/5/uploads/1");
     expect([...server.uploads.values()][0]?.bytes.equals(bytes)).toBe(true);
+  });
+
+  it("should reject without a retry when the file becomes unreadable", async () => {
+    server.cutAfter = [500_000];
+    const error = new DOMException("deleted", "NotFoundError");
+    const onUpload = () => vi.spyOn(Blob.prototype, "arrayBuffer").mockRejectedValue(error);
+
+    await expect(api.files.send("5", file, { onUpload })).rejects.toBe(error);
+    expect(server.asked).toEqual(["POST /uploads", "PATCH /uploads/1"]);
   });
 
   it("should be gone on with by somebody who knows where it is", async () => {

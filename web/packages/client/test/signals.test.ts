@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import type { Typing, UserPresence } from "../src/index.js";
+import { elapse } from "./fake/clock.js";
 import { Ear, FAST, startServer, until, upTo } from "./fake/harness.js";
 import type { FakeServer } from "./fake/server.js";
 
@@ -11,7 +12,21 @@ beforeEach(async () => {
   server.room("r2", "ann", "bob");
 });
 
-const quiet = () => new Promise((resolve) => setTimeout(resolve, 150));
+describe("the feature state", () => {
+  it("should be requested only by a program that asks for it", async () => {
+    await new Ear(server, "ann").online();
+    expect(server.only.of("hello")[0]).not.toHaveProperty("features");
+  });
+
+  it("should deliver state frames as events", async () => {
+    const ann = await new Ear(server, "ann", { features: ["state"] }).online();
+    const changes: unknown[] = [];
+    ann.client.on("state", (change) => changes.push(change));
+    expect(server.only.of("hello")[0]).toHaveProperty("features", ["state"]);
+    server.only.send({ type: "state", changed: "mentions", room_id: "r1" });
+    await until(() => expect(changes).toEqual([{ changed: "mentions", roomId: "r1" }]));
+  });
+});
 
 describe("read marks", () => {
   it("should be sent at once, then merged", async () => {
@@ -36,7 +51,7 @@ describe("read marks", () => {
     server.faults.incoming = () => "take";
     server.closeAll(1012);
     await until(() => expect(server.reads.get("r2 ann")).toBe(7));
-    await quiet();
+    await elapse(150);
     expect(server.only.of("read").map((read) => read["room_id"])).toEqual(["r2"]);
   });
 
@@ -56,7 +71,7 @@ describe("read marks", () => {
     server.closeAll(1012);
     await until(() => expect(server.history).toHaveLength(2));
     await ann.online();
-    await quiet();
+    await elapse(150);
     expect(server.only.of("read")).toEqual([]);
   });
 
@@ -74,8 +89,17 @@ describe("read marks", () => {
     server.closeAll(1012);
     await until(() => expect(server.history).toHaveLength(2));
     await ann.online();
-    await quiet();
+    await elapse(150);
     expect(server.only.of("read")).toEqual([]);
+  });
+
+  it("should keep what was read offline before a message that is marked unread", async () => {
+    server.faults.refuseUpgrade = () => true;
+    const ann = new Ear(server, "ann");
+    ann.client.read("r1", 5);
+    ann.client.changes.markUnread({ roomId: "r1", seq: 4 }, 2);
+    server.faults.refuseUpgrade = () => false;
+    await until(() => expect(server.only.of("read").map((read) => read["seq"])).toEqual([3]));
   });
 
   it("should be repeated after the time that the server names", async () => {
@@ -127,7 +151,7 @@ describe("typing", () => {
     const from = performance.now();
     for (let i = 0; i < 15; i++) {
       ann.client.typing("r1");
-      await new Promise((resolve) => setTimeout(resolve, 10));
+      await elapse(10);
     }
     await until(() => expect(server.only.of("typing").at(-1)?.["is_typing"]).toBe(false));
     const told = server.only.of("typing").map((typing) => typing["is_typing"]);
@@ -178,7 +202,7 @@ describe("presence", () => {
     ann.client.watchPresence(["cid", "bob", "bob"]);
     await until(() => expect(heard).toHaveLength(2));
     expect(heard[0]).toEqual({ userId: "bob", status: "online", lastSeen: null });
-    await quiet();
+    await elapse(150);
     expect(server.only.of("watch_presence")).toHaveLength(1);
     server.closeAll(1012);
     await until(() => expect(heard).toHaveLength(4));

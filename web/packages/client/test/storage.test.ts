@@ -11,10 +11,9 @@ import {
   type StoredEntry,
   WebLocks,
 } from "../src/index.js";
+import { elapse } from "./fake/clock.js";
 import { until } from "./fake/harness.js";
 import { FakeLockManager } from "./fake/lock-manager.js";
-
-const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Each call is as another tab. */
 const lockers: Record<string, () => () => Locks> = {
@@ -39,7 +38,7 @@ describe.each(Object.entries(lockers))("%s", (_, make) => {
     let most = 0;
     const task = async () => {
       most = Math.max(most, ++running);
-      await pause(5);
+      await elapse(5);
       running--;
       return "done";
     };

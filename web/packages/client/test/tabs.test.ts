@@ -8,6 +8,7 @@ import {
   type OutboxStore,
   type StoredEntry,
 } from "../src/index.js";
+import { elapse } from "./fake/clock.js";
 import { Ear, FAST, startServer, until } from "./fake/harness.js";
 import type { FakeServer } from "./fake/server.js";
 
@@ -129,7 +130,7 @@ describe("a tab", () => {
     const [one, two] = [here.tab("tab-1"), here.tab("tab-2")];
     one.client.send("r1", "a");
     await until(async () => expect(await here.store.owners()).toEqual(["tab-1"]));
-    await new Promise((resolve) => setTimeout(resolve, 4 * FAST.adoptEveryMs));
+    await elapse(4 * FAST.adoptEveryMs);
     expect(two.client.outbox.get()).toEqual([]);
     expect(await here.store.owners()).toEqual(["tab-1"]);
   });
@@ -178,7 +179,7 @@ describe("a tab", () => {
     server.closeAll(1012);
     await until(() => expect(server.history).toHaveLength(2));
     await ann.online();
-    await new Promise((resolve) => setTimeout(resolve, 50));
+    await elapse(50);
     expect(server.history.flatMap((connection) => connection.of("send"))).toEqual([]);
     keep();
     await until(() => expect(contents()).toEqual(["a"]));

@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { Thread } from "../src/index.js";
+import { type Message, Thread } from "../src/index.js";
+import { MessageWindow } from "../src/message-window.js";
 import { atEnd, Ear, startServer, until } from "./fake/harness.js";
 import type { FakeServer } from "./fake/server.js";
 
@@ -20,15 +21,81 @@ function answer(count: number): void {
   }
 }
 
-async function open(): Promise<Thread> {
+async function open(aroundSeq?: number): Promise<Thread> {
   ann = await new Ear(server, "ann").online();
-  const thread = new Thread(ann.client, ROOM, 1);
+  const thread = new Thread(ann.client, ROOM, 1, aroundSeq);
   atEnd(() => thread.close());
   await until(() => expect(thread.get().status).toBe("ready"));
   return thread;
 }
 
 const contents = (thread: Thread) => thread.get().messages.map((message) => message.content);
+
+const replies = (from: number, to: number) =>
+  Array.from({ length: to - from + 1 }, (_, i) => `reply ${from + i}`);
+const seqOfReply = (n: number) => 2 * n;
+
+describe("a thread's window", () => {
+  it("should open around a reply and page in both directions", async () => {
+    answer(260);
+    const thread = await open(seqOfReply(70));
+    expect(contents(thread)).toEqual(replies(20, 119));
+    expect(thread.get()).toMatchObject({ hasBefore: true, hasAfter: true });
+
+    await Promise.all([thread.loadBefore(), thread.loadAfter(), thread.loadAfter()]);
+    expect(contents(thread)).toEqual(replies(1, 219));
+    await thread.loadAfter();
+    expect(contents(thread)).toEqual(replies(1, 260));
+    expect(thread.get()).toMatchObject({ hasBefore: false, hasAfter: false });
+  });
+
+  it("should append new replies only while it is at the end", async () => {
+    answer(131);
+    const thread = await open(seqOfReply(1));
+    server.post(ROOM, "bob", "reply 132", { thread_seq: 1 });
+    await until(() => expect(thread.get().root?.replies?.count).toBe(132));
+    expect(contents(thread)).toEqual(replies(1, 50));
+
+    await thread.loadNewest();
+    server.post(ROOM, "bob", "reply 133", { thread_seq: 1 });
+    await until(() => expect(contents(thread)).toEqual(replies(33, 133)));
+  });
+
+  it("should show the window that was requested last", async () => {
+    answer(131);
+    const thread = await open();
+    await Promise.all([thread.loadAround(seqOfReply(70)), thread.loadAround(seqOfReply(1))]);
+    expect(contents(thread)).toEqual(replies(1, 50));
+    await Promise.all([thread.loadAfter(), thread.loadNewest()]);
+    expect(contents(thread)).toEqual(replies(32, 131));
+    await Promise.all([thread.loadAround(seqOfReply(1)), thread.loadNewest()]);
+    expect(contents(thread)).toEqual(replies(32, 131));
+  });
+
+  it("should open at the end if the room has no such message", async () => {
+    answer(2);
+    expect(contents(await open(999))).toEqual(replies(1, 2));
+  });
+
+  it("should show the replies of a root that has expired", async () => {
+    answer(2);
+    server.faults.http = (_, path) => (path.endsWith("/messages/1") ? 404 : undefined);
+    const thread = await open();
+    expect(thread.get().root).toBeUndefined();
+    expect(contents(thread)).toEqual(replies(1, 2));
+  });
+});
+
+it("should not let a long thread push its root out of the room's window", () => {
+  const messages = Array.from({ length: 3_000 }, (_, i) => ({
+    seq: i + 1,
+    threadSeq: i ? 1 : undefined,
+  }));
+  const window = new MessageWindow();
+  window.begin({ messages: messages as Message[], hasMore: false });
+  window.trim();
+  expect(window.first?.seq).toBe(1);
+});
 
 describe("a thread", () => {
   it("should have its root and its newest replies, and go back page by page", async () => {

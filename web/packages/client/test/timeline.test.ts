@@ -199,7 +199,7 @@ describe("a timeline", () => {
     server.post("r1", "bob", "and live again");
     await until(() => expect(seqs(timeline).at(-1)).toBe(6_002));
     check();
-  }, 20_000);
+  });
 
   it("should leave who reads at the top alone while new messages come", async () => {
     write(2_000);

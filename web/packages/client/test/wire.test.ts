@@ -177,6 +177,7 @@ const CALLS: Record<string, (api: KodamaApi, body: never) => Promise<unknown>> =
   deleteEmoji: (api) => api.emoji.remove("shipit"),
   markRead: (api, { seq }: { seq: number }) => api.markRead("5", seq),
   markUnread: (api, { seq }: { seq: number }) => api.markUnread("5", seq),
+  markMentionsRead: (api, body) => api.markMentionsRead("5", body),
   listMentions: (api) => api.mentions(),
   listThreads: (api) => api.threads.list(),
   markThreadRead: (api, { seq }: { seq: number }) => api.threads.markRead("5", 12, seq),

@@ -1,4 +1,4 @@
-import { afterEach, expect, vi } from "vitest";
+import { expect } from "vitest";
 import WebSocket from "ws";
 import {
   type ClientOptions,
@@ -11,9 +11,10 @@ import {
   type Timing,
   type TokenSource,
 } from "../../src/index.js";
+import { elapse } from "./clock.js";
 import { FakeServer } from "./server.js";
 
-/** Short, so that tests are; far enough apart that a busy machine does not mix them up. */
+/** Durations for tests, in simulated time: see `simulateTime`. */
 export const FAST: Timing = {
   backoffBaseMs: 10,
   backoffCapMs: 60,
@@ -31,9 +32,22 @@ export const FAST: Timing = {
   storeWaitMs: 300,
 };
 
-/** Waits for something to be so, and fails with the reason why it is not. */
-export function until(assertion: () => void | Promise<void>, timeoutMs = 4_000): Promise<void> {
-  return vi.waitFor(assertion, { timeout: timeoutMs, interval: 5 });
+/** Polls until the assertion passes, and throws its last error after `timeoutMs` of simulated time. */
+export async function until(
+  assertion: () => void | Promise<void>,
+  timeoutMs = 4_000,
+): Promise<void> {
+  const deadline = performance.now() + timeoutMs;
+  for (;;) {
+    try {
+      return await assertion();
+    } catch (error) {
+      if (performance.now() >= deadline) {
+        throw error;
+      }
+    }
+    await elapse(5);
+  }
 }
 
 const ends: (() => unknown)[] = [];
@@ -43,11 +57,12 @@ export function atEnd(end: () => unknown): void {
   ends.push(end);
 }
 
-afterEach(async () => {
+/** Runs the functions that the test passed to `atEnd`. */
+export async function cleanUp(): Promise<void> {
   for (const end of ends.splice(0).reverse()) {
     await end();
   }
-});
+}
 
 export async function startServer(): Promise<FakeServer> {
   const server = await FakeServer.start();

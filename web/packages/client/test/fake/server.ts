@@ -132,7 +132,8 @@ export class FakeServer {
   }
 
   static async start(): Promise<FakeServer> {
-    const http = createServer();
+    // The idle timeout runs on real time, and could close a connection that the client is reusing.
+    const http = createServer({ keepAliveTimeout: 0 });
     await new Promise<void>((resolve) => http.listen(0, "127.0.0.1", resolve));
     return new FakeServer(http);
   }
@@ -575,8 +576,9 @@ function page(messages: FakeMessage[], number: (name: string) => number | undefi
   const around = number("around_seq");
   if (around !== undefined) {
     const half = Math.floor(limit / 2);
-    const first = Math.max(0, around - 1 - half);
-    const end = around - 1 + limit - half;
+    const older = messages.filter((message) => message.seq < around).length;
+    const first = Math.max(0, older - half);
+    const end = older + limit - half;
     const has_after = end < messages.length;
     const has_before = first > 0;
     return {
