@@ -1,6 +1,6 @@
 import tailwindcss from "@tailwindcss/vite";
 import react from "@vitejs/plugin-react";
-import { defineConfig } from "vitest/config";
+import { defineConfig } from "vite";
 import { compressed } from "./build/compressed.ts";
 import { early } from "./build/early.ts";
 import { emoji } from "./build/emoji.ts";
@@ -10,9 +10,6 @@ import { shellPrecache } from "./build/shell-precache.ts";
 
 /** The server that the dev server passes API and WebSocket calls on to. */
 const backend = process.env["KODAMA_URL"] ?? "http://127.0.0.1:8080";
-
-/** Tests that make a whole chat, which goes on listening to the page. */
-const LEAVES_SOMETHING = ["src/chat/chat.test.ts", "src/chat/lastVisit.test.ts"];
 
 export default defineConfig({
   base: "/",
@@ -46,30 +43,5 @@ export default defineConfig({
       "/health": backend,
       "/ws": { target: backend, ws: true },
     },
-  },
-  test: {
-    // A browser of its own takes a file longer than most of its tests: files that leave nothing behind share one.
-    projects: [
-      {
-        extends: true,
-        test: {
-          name: "parts",
-          isolate: false,
-          include: ["src/**/*.test.ts", "test/**/*.test.ts"],
-          exclude: LEAVES_SOMETHING,
-        },
-      },
-      {
-        extends: true,
-        test: { name: "page", include: ["{src,test}/**/*.test.tsx", ...LEAVES_SOMETHING] },
-      },
-    ],
-    environment: "jsdom",
-    setupFiles: ["test/setup.ts"],
-    // Typing is many small steps, and a machine may be busy with other things.
-    testTimeout: 20_000,
-    // What fails once on a busy machine is run again; the report says so.
-    retry: 1,
-    restoreMocks: true,
   },
 });

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Plugin } from "vite";
 
@@ -18,7 +18,11 @@ export function firstTexts(): Plugin {
       root = config.root;
     },
     generateBundle(_options, bundle) {
-      const source = readFileSync(join(root, "src/i18n/enMore.ts"), "utf8");
+      const folder = join(root, "src/i18n/more");
+      const source = readdirSync(folder)
+        .filter((file) => file.endsWith(".en.ts"))
+        .map((file) => readFileSync(join(folder, file), "utf8"))
+        .join("\n");
       const later = [...source.matchAll(/^ {2}"([\w.]+)":/gm)].map(([, key = ""]) => key);
       const chunks = Object.values(bundle).filter((file) => file.type === "chunk");
       for (const { name, code, imports } of chunks.filter((chunk) => FIRST.includes(chunk.name))) {

@@ -6,7 +6,7 @@ import type { Plugin } from "vite";
 /** Files of `public/` that belong to the shell. */
 const FIXED = ["/", "/boot.js", "/manifest.webmanifest", "/icons/kodama.svg"];
 
-/** What `src/early.ts` asks for (the texts, the chat and the way in); with what files need without a connection. */
+/** What `src/early.ts` asks for (the texts, the chat and the way in); with what uploads and the settings need offline. */
 const BEGIN_WITH = [
   "en",
   "enMore",
@@ -17,13 +17,15 @@ const BEGIN_WITH = [
   "ComposerFiles",
   "keptFiles",
   "resumable",
+  "SettingsPage",
+  "NotificationSettings",
 ];
 
 /**
  * Writes `sw.js`: the service worker's source with the list of the shell's files and a version made
  * from their contents, so that a new build replaces the old cache at once. Each comes with all that it
- * cannot run without: not every browser has that in a cache of its own. Chunks that are loaded on demand
- * are left to be cached when first used.
+ * cannot run without: not every browser has that in a cache of its own. The worker caches the other chunks
+ * later, so that they do not compete with the first page load.
  */
 export function shellPrecache(): Plugin {
   let root = "";
@@ -51,6 +53,9 @@ export function shellPrecache(): Plugin {
           shell.add(`/${file.fileName}`);
         }
       }
+      const rest = Object.keys(bundle)
+        .map((name) => `/${name}`)
+        .filter((path) => path.endsWith(".js") && !shell.has(path));
       const source = readFileSync(join(root, "src/sw.js"), "utf8");
       digest.update(source);
       for (const name of FIXED.slice(1)) {
@@ -61,7 +66,8 @@ export function shellPrecache(): Plugin {
         fileName: "sw.js",
         source: source
           .replace('"__VERSION__"', JSON.stringify(digest.digest("hex").slice(0, 16)))
-          .replace('"__SHELL__"', JSON.stringify([...shell].sort())),
+          .replace('"__SHELL__"', JSON.stringify([...shell].sort()))
+          .replace('"__REST__"', JSON.stringify(rest.sort())),
       });
     },
   };

@@ -10,6 +10,8 @@ import { useLanguage } from "./i18n/i18n";
 import { soon, withTexts } from "./ui/later";
 import { PicturesContext } from "./ui/pictures";
 
+const goHome = () => navigate({ page: "home" }, "up");
+
 // `early.ts` has the first two on their way.
 const ChatPage = soon(() => import("./ChatPage"));
 const AuthPage = soon(() => import("./features/signin/AuthPage"));
@@ -18,8 +20,14 @@ const ResetPage = soon(withTexts(() => import("./features/signin/ResetPage")));
 const FirstPage = soon(withTexts(() => import("./features/signin/FirstPage")));
 const FirstInvitation = soon(withTexts(() => import("./features/invite/FirstInvitation")));
 const CompanyPage = soon(withTexts(() => import("./features/signin/CompanyPage")));
-const ForgottenPage = soon(withTexts(() => import("./features/signin/ForgottenPage")));
-const OpsPage = soon(withTexts(() => import("./features/operations/OpsPage")));
+const ForgottenPage = soon(
+  withTexts(() => import("./features/signin/ForgottenPage")),
+  goHome,
+);
+const OpsPage = soon(
+  withTexts(() => import("./features/operations/OpsPage")),
+  goHome,
+);
 
 /**
  * Who is not signed in signs in; who is sees the page they asked for. Until that is there it shows nothing, and so

@@ -1,6 +1,6 @@
 import type { Room } from "@kodama/client";
 import { type ComponentProps, type ReactNode, Suspense, useEffect, useState } from "react";
-import { useWidth, type Width } from "./browser/page";
+import { CoveredContext, useWidth, type Width } from "./browser/page";
 import { followHere, navigate, type Route, useRoute } from "./browser/router";
 import { ConnectionBanner } from "./ConnectionBanner";
 import { onCommands } from "./chat/commands";
@@ -10,9 +10,8 @@ import { NameInText } from "./chat/NameInText";
 import { useListed } from "./chat/serverList";
 import { find } from "./chat/threads";
 import { ConversationAt } from "./features/conversation/Conversation";
+import { Editable, loadRecovery, Unsent } from "./features/conversation/Recoverable";
 import type { MessageSlots, RoomSlotProps } from "./features/conversation/slots";
-import { InviteButton } from "./features/invite/InviteButton";
-import { ListButton } from "./features/invite/ListButton";
 import { StartLink } from "./features/invite/StartLink";
 import { Answers } from "./features/messages/Answers";
 import { MessageText } from "./features/messages/MessageText";
@@ -22,32 +21,36 @@ import { Reactions } from "./features/messages/Reactions";
 import { NotificationOffer } from "./features/notifications/Offer";
 import { dismiss } from "./features/notifications/push";
 import { useNews } from "./features/notifications/useNews";
-import { ManageLink } from "./features/people/ManageLink";
 import { RoomItem } from "./features/rooms/RoomItem";
 import { Sidebar } from "./features/rooms/Sidebar";
 import { Welcome } from "./features/rooms/Welcome";
 import { SearchButton } from "./features/search/SearchButton";
 import { SearchPage } from "./features/search/SearchPage";
 import { Foot } from "./features/settings/Foot";
+import { SignOutFallback } from "./features/settings/SignOutFallback";
 import { useT } from "./i18n/i18n";
 import { NameContext, WordsContext } from "./markdown/Markdown";
 import { Notices } from "./Notices";
 import { Places, PlaceTabs } from "./Places";
 import { cx } from "./ui/classes";
 import { focusPage } from "./ui/focus";
+import { Loading } from "./ui/Loading";
 import { later } from "./ui/later";
-import { Spinner } from "./ui/Spinner";
 
 // What is not needed for a talk comes when it is asked for.
 const QuoteLine = later(() => import("./features/messages/Quote"));
 const ThreadMark = later(() => import("./features/threads/ThreadMark"));
 const RepliesLine = later(() => import("./features/threads/RepliesLine"));
 const Buttons = later(() => import("./features/messages/Buttons"));
-const MessageTools = later(() => import("./features/messages/MessageTools"));
+const MessageTools = later(() =>
+  // Preloads the editor, so that it works after the user goes offline.
+  import("./features/messages/MessageTools").finally(() => void loadRecovery().catch(() => null)),
+);
 const EmojiPanel = later(() => import("./features/conversation/EmojiPanel"));
 const Details = later(() => import("./features/rooms/Details"));
 const RoomNotifications = later(() => import("./features/notifications/RoomNotifications"));
 const PeoplePage = later(() => import("./features/rooms/PeoplePage"));
+const PeopleActions = later(() => import("./PeopleActions"));
 const Glance = later(() => import("./features/operations/Glance"));
 const ManagePage = later(() => import("./features/people/ManagePage"));
 const StartPage = later(() => import("./features/invite/StartPage"));
@@ -107,19 +110,27 @@ function Thread(props: { readonly roomId: string; readonly rootSeq: number }) {
   );
 }
 
-const MESSAGE_SLOTS: MessageSlots = { Text: MessageText, Under, Quote, Thread };
+function Text(props: ComponentProps<MessageSlots["Text"]>) {
+  return (
+    <Editable message={props.message}>
+      <MessageText {...props} />
+    </Editable>
+  );
+}
+
+const MESSAGE_SLOTS: MessageSlots = { Text, Under, Quote, Thread };
 /** In a thread it goes without saying what it is. */
 const REPLY_SLOTS: MessageSlots = { ...MESSAGE_SLOTS, Under: UnderReply, Thread: () => null };
 
 const emojiSlot = (onChoose: (sign: string) => void) => (
-  <Suspense>
+  <Suspense fallback={<Loading />}>
     <EmojiPanel wordless onChoose={onChoose} />
   </Suspense>
 );
 
 /** For where other programs read the emoji too, which know none of the server's own. */
 const plainEmojiSlot = (onChoose: (sign: string) => void) => (
-  <Suspense>
+  <Suspense fallback={<Loading />}>
     <EmojiPanel wordless plain onChoose={onChoose} />
   </Suspense>
 );
@@ -157,6 +168,7 @@ function Chats({ route }: { readonly route: Route }) {
     room && room.role !== null && route.page === "room" && route.panel ? route : undefined;
   // On a phone the list is a page of its own; elsewhere it stands beside one.
   const listAlone = width === "narrow" && route.page === "home";
+  const isCovered = width === "narrow" && panelled !== undefined;
   const [showsKeys, setShowsKeys] = useState(false);
   useNews(roomId);
   useKeys(route, () => setShowsKeys(true));
@@ -171,6 +183,7 @@ function Chats({ route }: { readonly route: Route }) {
         {t("app.skip")}
       </a>
       <ConnectionBanner />
+      <Unsent />
       <div className="flex min-h-0 flex-1">
         <div
           {...(listAlone ? { role: "main", id: "main" } : {})}
@@ -193,13 +206,18 @@ function Chats({ route }: { readonly route: Route }) {
           />
         </div>
         {!listAlone && (
-          <div
-            inert={width === "narrow" && panelled !== undefined}
-            className="sheet flex min-h-0 min-w-0 flex-1"
-          >
-            <Suspense fallback={<Coming />}>
-              <Sheet route={route} width={width} />
-            </Suspense>
+          <div inert={isCovered} className="sheet flex min-h-0 min-w-0 flex-1">
+            <CoveredContext value={isCovered}>
+              <Suspense
+                fallback={
+                  <Loading onClose={() => navigate({ page: "home" }, "up")}>
+                    {route.page === "settings" && <SignOutFallback />}
+                  </Loading>
+                }
+              >
+                <Sheet route={route} width={width} />
+              </Suspense>
+            </CoveredContext>
           </div>
         )}
         {room && panelled && (
@@ -207,7 +225,7 @@ function Chats({ route }: { readonly route: Route }) {
             {panelled.root === undefined ? (
               <Details
                 room={room}
-                notificationsSlot={<RoomNotifications roomId={room.roomId} />}
+                notificationsSlot={<RoomNotifications room={room} />}
                 onClose={() => closePanel(room)}
               />
             ) : (
@@ -223,16 +241,6 @@ function Chats({ route }: { readonly route: Route }) {
       </div>
       <Suspense>{showsKeys && <ShortcutsDialog onClose={() => setShowsKeys(false)} />}</Suspense>
       <Notices />
-    </div>
-  );
-}
-
-/** A part that is being loaded, where that takes a while. */
-function Coming() {
-  const t = useT();
-  return (
-    <div className="comes-late flex flex-1 items-center justify-center">
-      <Spinner label={t("app.loading")} />
     </div>
   );
 }
@@ -254,25 +262,11 @@ function Sheet({ route, width }: { readonly route: Route; readonly width: Width 
     case "search":
       return <SearchPage Room={RoomItem} />;
     case "people":
-      return (
-        <PeoplePage
-          actionsSlot={
-            <>
-              <ManageLink />
-              <InviteButton />
-            </>
-          }
-        />
-      );
+      return <PeoplePage actionsSlot={<PeopleActions />} />;
     case "manage":
       return (
         <ManagePage
-          actionsSlot={
-            <>
-              <ListButton />
-              <InviteButton />
-            </>
-          }
+          actionsSlot={<PeopleActions isManaging />}
           upkeepSlot={
             <Suspense>
               <Glance />
@@ -318,7 +312,7 @@ function Panel({ room, children }: { readonly room: Room; readonly children: Rea
       aria-label={t(isThread ? "thread.title" : "room.details")}
       className="sheet fixed inset-0 z-30 flex flex-col [--around:var(--paper)] md:static md:z-auto md:w-88 md:shrink-0 wide:w-96"
     >
-      <Suspense fallback={<Coming />}>{children}</Suspense>
+      <Suspense fallback={<Loading onClose={() => closePanel(room)} />}>{children}</Suspense>
     </aside>
   );
 }
@@ -332,7 +326,7 @@ function ThreadBeside({
   readonly rootSeq: number;
   readonly seq: number | undefined;
 }) {
-  const { threads } = useChat();
+  const { threads, reads } = useChat();
   const { roomId } = room;
   const readSeq = useListed(threads.list, (all) => find(all, roomId, rootSeq)?.readSeq);
   return (
@@ -344,7 +338,7 @@ function ThreadBeside({
         readSeq={readSeq}
         messageSlots={REPLY_SLOTS}
         Tools={Tools}
-        onRead={(to) => void threads.read(roomId, rootSeq, to).catch(() => undefined)}
+        onRead={(to) => reads.thread(roomId, rootSeq, to)}
       />
     </ThreadPanel>
   );

@@ -20,7 +20,7 @@ export function Notices() {
       role="status"
       onPointerEnter={() => setHeld(true)}
       onPointerLeave={() => setHeld(false)}
-      className="fixed bottom-20 left-1/2 z-50 w-max max-w-[90vw] -translate-x-1/2"
+      className="fixed bottom-20 left-1/2 z-60 w-max max-w-[90vw] -translate-x-1/2"
     >
       {notice && (
         <p

@@ -2,12 +2,17 @@
  * The service worker. It keeps the shell (HTML, scripts, styles, icons) so that the app opens
  * without a network; it never touches the API, the WebSocket or anything else with a person's data.
  * And it shows notifications, also while no page is open.
- * The build fills in the version and the list of files.
+ * The build fills in the version and the lists of files.
  */
 const CACHE = `kodama-shell-${"__VERSION__"}`;
 /** What stands before every path of the chat where its address has other things as well. */
 const BASE = self.location.pathname.replace(/\/sw\.js$/, "");
 const SHELL = "__SHELL__".map((path) => BASE + path);
+/** The lazily loaded scripts that are not in the shell. */
+const REST = "__REST__".map((path) => BASE + path);
+/** Caching them waits this long, so that it does not slow down the first page load. */
+const REST_DELAY_MS = 20_000;
+let isCachingRest = false;
 
 self.addEventListener("install", (event) => {
   event.waitUntil(
@@ -42,6 +47,14 @@ self.addEventListener("fetch", (event) => {
   if (!url.pathname.startsWith(`${BASE}/`)) {
     return;
   }
+  if (!isCachingRest && !self.navigator.connection?.saveData) {
+    isCachingRest = true;
+    event.waitUntil(
+      cacheRest().catch(() => {
+        isCachingRest = false; // The next request tries again.
+      }),
+    );
+  }
   if (url.pathname.startsWith(`${BASE}/assets/`) || SHELL.includes(url.pathname)) {
     if (url.pathname !== `${BASE}/`) {
       event.respondWith(cachedFirst(request));
@@ -64,7 +77,7 @@ self.addEventListener("push", (event) => {
 });
 
 /** Shows a notification in place of any earlier one for the same room. */
-async function notify({ title, body, topic, room_id: roomId }) {
+async function notify({ title, body, topic, room_id: roomId, seq, thread_seq: root }) {
   try {
     // iOS does not replace notifications by tag.
     for (const earlier of await self.registration.getNotifications({ tag: topic })) {
@@ -80,7 +93,7 @@ async function notify({ title, body, topic, room_id: roomId }) {
     tag: topic,
     renotify: true,
     icon: `${BASE}/icons/kodama-192.png`,
-    data: { path: `${BASE}/r/${roomId}` },
+    data: { path: `${BASE}/r/${roomId}${root ? `/thread/${root}/${seq}` : ""}` },
   });
 }
 
@@ -111,6 +124,19 @@ function isServers(path) {
     "/openapi.yaml",
     "/asyncapi.yaml",
   ].some((prefix) => path === prefix || path.startsWith(prefix));
+}
+
+/** Caches the scripts that have not been used yet, so that every page and dialog opens offline. */
+async function cacheRest() {
+  const cache = await caches.open(CACHE);
+  const cached = (await cache.keys()).map(({ url }) => new URL(url).pathname);
+  const missing = REST.filter((path) => !cached.includes(path));
+  if (missing.length > 0) {
+    await new Promise((resolve) => setTimeout(resolve, REST_DELAY_MS));
+  }
+  for (const path of missing) {
+    await cache.add(path);
+  }
 }
 
 /** Hashed files never change; what is not there yet is fetched and kept. */

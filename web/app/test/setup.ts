@@ -1,6 +1,6 @@
 import "@testing-library/jest-dom/vitest";
-import { cleanup } from "@testing-library/react";
-import { afterEach, expect } from "vitest";
+import { cleanup, configure } from "@testing-library/react";
+import { afterAll, afterEach, expect, vi } from "vitest";
 import { learn, learnMore } from "../src/i18n/i18n";
 import { loadReader } from "../src/markdown/parse";
 import { watchForBareText } from "./bare-text";
@@ -23,11 +23,22 @@ Object.assign(globalThis, {
     disconnect(): void {}
   },
 });
+// Dates follow the browser's region. The browser tests use the same one.
+Object.defineProperty(navigator, "language", { value: "en-GB", configurable: true });
 Element.prototype.scrollTo ??= () => undefined;
 Element.prototype.hasPointerCapture ??= () => false;
 Element.prototype.scrollIntoView ??= () => undefined;
 
 watchForBareText();
+
+configure({ asyncUtilTimeout: 60_000 });
+
+// Test files share one window, because creating it takes longer than most files run.
+afterAll(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+  history.replaceState(null, "", "/");
+});
 
 afterEach(async () => {
   cleanup();

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { afterEach, expect, test, vi } from "vitest";
 import source from "../src/sw.js?raw";
 
 interface Card {
@@ -18,7 +18,7 @@ function iphone() {
       cards.add(card);
     },
   };
-  new Function("self", source.replace('"__SHELL__"', "[]"))({
+  new Function("self", source.replace(/"__(SHELL|REST)__"/g, "[]"))({
     location: { pathname: "/sw.js" },
     addEventListener: listeners.set.bind(listeners),
     registration,
@@ -56,4 +56,42 @@ test("a notification is shown even if the earlier ones cannot be listed", async 
   await push("1", "first");
 
   expect(shown()).toEqual(["first"]);
+});
+
+afterEach(() => vi.useRealTimers());
+
+test("unused scripts are cached after a delay, and again after a failure", async () => {
+  vi.useFakeTimers();
+  const origin = "https://chat.example";
+  const cached = ["/assets/used.js"];
+  const add = vi.fn(async (path: string) => void cached.push(path));
+  const keys = async () => cached.map((path) => ({ url: origin + path }));
+  const listeners = new Map<string, (event: object) => void>();
+  const built = source
+    .replace('"__SHELL__"', "[]")
+    .replace('"__REST__"', '["/assets/used.js", "/assets/unused.js"]');
+  new Function("self", "caches", built)(
+    {
+      location: { origin, pathname: "/sw.js" },
+      navigator: {},
+      addEventListener: listeners.set.bind(listeners),
+    },
+    { open: async () => ({ add, keys }) },
+  );
+  const request = () =>
+    listeners.get("fetch")?.({
+      request: { method: "GET", url: `${origin}/api/v1/rooms` },
+      waitUntil: () => undefined,
+    });
+
+  add.mockRejectedValueOnce(new TypeError("offline"));
+  request();
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(add).not.toHaveBeenCalled();
+  await vi.runAllTimersAsync();
+  request();
+  request();
+  await vi.runAllTimersAsync();
+
+  expect(cached).toEqual(["/assets/used.js", "/assets/unused.js"]);
 });

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { until } from "../../test/until";
 import { openLayer } from "./history";
 import { before, navigate, parseRoute, pathOf, type Route } from "./router";
 
@@ -14,7 +15,7 @@ async function back(): Promise<void> {
 }
 
 async function at(path: string): Promise<void> {
-  await vi.waitFor(() => expect(location.pathname).toBe(path));
+  await until(() => expect(location.pathname).toBe(path));
 }
 
 const endings: (() => void)[] = [];
@@ -25,7 +26,7 @@ afterEach(async () => {
   for (const end of endings.splice(0)) {
     end();
   }
-  await vi.waitFor(() => expect(history.state?.layers ?? 0).toBe(0));
+  await until(() => expect(history.state?.layers ?? 0).toBe(0));
 });
 
 function open(close: () => void = () => undefined): () => void {
@@ -73,7 +74,7 @@ test("Back closes one thing at a time: the dialog, the details, the room", async
 test("a dialog that was closed by hand leaves no step behind", async () => {
   navigate(ROOM);
   open()();
-  await vi.waitFor(() => expect(history.state?.layers ?? 0).toBe(0));
+  await until(() => expect(history.state?.layers ?? 0).toBe(0));
 
   await back();
   expect(location.pathname).toBe("/");

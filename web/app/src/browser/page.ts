@@ -1,4 +1,4 @@
-import { useCallback, useMemo, useSyncExternalStore } from "react";
+import { createContext, use, useCallback, useMemo, useSyncExternalStore } from "react";
 
 function subscribe(listener: () => void): () => void {
   document.addEventListener("visibilitychange", listener);
@@ -9,19 +9,30 @@ function subscribeToFocus(listener: () => void): () => void {
   addEventListener("focus", listener);
   addEventListener("blur", listener);
   const end = subscribe(listener);
+  const modals = new MutationObserver(listener);
+  modals.observe(document.body, { attributeFilter: ["style"] });
   return () => {
+    modals.disconnect();
     removeEventListener("focus", listener);
     removeEventListener("blur", listener);
     end();
   };
 }
 
-/** Whether somebody looks at this page: it is shown, and its window is the one in use. */
+/** True inside a part of the page that is rendered but cannot be seen. */
+export const CoveredContext = createContext(false);
+
+/** Whether the user can see this part of the page: its window is visible and focused, and nothing covers it. */
 export function usePageAttended(): boolean {
-  return useSyncExternalStore(
+  const isAttended = useSyncExternalStore(
     subscribeToFocus,
-    () => document.visibilityState === "visible" && document.hasFocus(),
+    () =>
+      document.visibilityState === "visible" &&
+      document.hasFocus() &&
+      // Radix sets this while a modal dialog is open.
+      document.body.style.pointerEvents !== "none",
   );
+  return !use(CoveredContext) && isAttended;
 }
 
 function subscribeNetwork(listener: () => void): () => void {

@@ -89,11 +89,17 @@ function placeOf(route: Route): string {
   }
 }
 
+/** The window event for a navigation to the current address, such as a second click on a pin. */
+export const REVISIT = "revisit";
+
 /**
  * Goes to a place. `up` is for leaving to what lies above, as from a room to the list: whoever came
  * from there goes back, so that the browser's own Back does not lead down again.
  */
 export function navigate(route: Route, how: "push" | "replace" | "up" = "push"): void {
+  if (pathOf(route) === location.pathname) {
+    dispatchEvent(new Event(REVISIT));
+  }
   if (how === "up") {
     goUp(pathOf(route));
   } else {
@@ -111,15 +117,8 @@ export function followHere(event: {
   const link = (event.target as Element).closest<HTMLAnchorElement>("a[target=_blank]");
   const isPlain = !(ctrlKey || metaKey || shiftKey || altKey || defaultPrevented);
   const route = link?.origin === location.origin ? parseRoute(link.pathname) : null;
-  if (!isPlain || route?.page !== "room") {
-    return;
-  }
-  event.preventDefault();
-  if (pathOf(route) === location.pathname) {
-    // Somebody has read on, and wants to see it once more.
-    navigate({ page: "room", roomId: route.roomId }, "replace");
-    setTimeout(() => navigate(route, "replace"));
-  } else {
+  if (isPlain && route?.page === "room") {
+    event.preventDefault();
     navigate(route);
   }
 }

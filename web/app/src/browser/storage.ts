@@ -25,15 +25,18 @@ export function remembered(key: string, place: Place = "localStorage"): string |
   }
 }
 
+/** Returns the stored keys with a prefix, or none if storage is disabled. */
+export function keysOf(prefix: string, place: Place = "localStorage"): readonly string[] {
+  try {
+    return Object.keys(globalThis[place]).filter((key) => key.startsWith(prefix));
+  } catch {
+    return [];
+  }
+}
+
 /** Forgets whatever has a key that begins so. */
 export function forget(prefix: string, place: Place = "localStorage"): void {
-  try {
-    for (const key of Object.keys(globalThis[place])) {
-      if (key.startsWith(prefix)) {
-        globalThis[place].removeItem(key);
-      }
-    }
-  } catch {
-    // Without storage there is nothing.
+  for (const key of keysOf(prefix, place)) {
+    remember(key, null, place);
   }
 }

@@ -1,6 +1,7 @@
 import type { CustomEmoji } from "@kodama/client";
+import { useState } from "react";
 import { useChat } from "./context";
-import { ownIn, useOwnEmoji, useParts } from "./ownEmoji";
+import { ask, ownIn, RETRY_MS, useOwnEmoji, useParts } from "./ownEmoji";
 
 /** A text with the server's own emoji in it as pictures. */
 export function EmojiWords({ text }: { readonly text: string }) {
@@ -33,18 +34,38 @@ export function EmojiSign({
   return emoji ? <OwnSign emoji={emoji} text={sign} /> : <span>{name}</span>;
 }
 
-/** As large as an emoji in its text. Its name is there for who copies it or hears the page. */
+/**
+ * A custom emoji at the size of its text, with its name for copying and screen readers. While the
+ * image fails, the name is visible and the image is retried with a growing delay.
+ */
 function OwnSign({ emoji, text }: { readonly emoji: CustomEmoji; readonly text: string }) {
-  const { baseUrl } = useChat().client.api;
+  const chat = useChat();
+  const [attempt, setAttempt] = useState(0);
+  const [errors, setErrors] = useState(0);
+  const onError = () => {
+    setErrors(errors + 1);
+    void ask(chat, RETRY_MS); // The emoji may have been replaced or removed.
+    setTimeout(setAttempt, Math.min(errors + 1, 6) * RETRY_MS, attempt + 1);
+  };
   return (
     <span translate="no" title={text} className="relative inline-block whitespace-nowrap">
       <img
-        src={`${baseUrl}${emoji.url}`}
+        key={attempt}
+        src={`${chat.client.api.baseUrl}${emoji.url}`}
+        hidden={errors > 0}
+        onLoad={() => setErrors(0)}
+        onError={onError}
         alt=""
         draggable={false}
         className="inline-block size-[1.375em] max-w-none object-contain align-[-0.3em]"
       />
-      <span className="absolute inset-0 overflow-hidden text-[1px] leading-none text-transparent">
+      <span
+        className={
+          errors > 0
+            ? undefined
+            : "absolute inset-0 overflow-hidden text-[1px] leading-none text-transparent"
+        }
+      >
         {text}
       </span>
     </span>

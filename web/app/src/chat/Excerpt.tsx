@@ -1,15 +1,13 @@
 import type { Message } from "@kodama/client";
 import { useT } from "../i18n/i18n";
-import { usePlainText } from "../markdown/parse";
 import { person } from "../ui/hue";
 import { useName } from "./names";
-
-const MOST = 200;
+import { usePreview } from "./preview";
 
 /** Who wrote what, in one line, with the colour of who did. */
 export function Excerpt({ message }: { readonly message: Message | null }) {
   const t = useT();
-  const text = usePlainText(message?.content.slice(0, MOST) ?? "");
+  const text = usePreview(message);
   if (message === null) {
     return <span className="truncate text-ink-faint">{t("message.gone")}</span>;
   }

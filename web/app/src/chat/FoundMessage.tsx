@@ -4,15 +4,13 @@ import type { Route } from "../browser/router";
 import { useDates } from "../i18n/dates";
 import { useT } from "../i18n/i18n";
 import { useToday } from "../i18n/today";
-import { usePlainText } from "../markdown/parse";
 import { Avatar } from "../ui/Avatar";
 import { cx } from "../ui/classes";
 import { Link } from "../ui/Link";
 import { useChatState } from "./context";
+import { routeOf } from "./going";
 import { roomTitle, useName } from "./names";
-
-/** Longer ones are cut; the message itself is a tap away. */
-const MOST = 400;
+import { usePreview } from "./preview";
 
 /** A message in a list of several rooms: who wrote what, where and when. A tap leads to its place. */
 export function FoundMessage({
@@ -34,10 +32,10 @@ export function FoundMessage({
   const t = useT();
   const dates = useDates();
   const today = useToday();
-  const { roomId, seq, userId, timestamp } = message;
+  const { roomId, userId, timestamp } = message;
   const name = useName(userId);
   const room = useChatState((state) => state.rooms.get(roomId));
-  const text = usePlainText(message.content.slice(0, MOST));
+  const text = usePreview(message);
   const isDeleted = message.messageType === "deleted";
   const at = new Date(timestamp);
   return (
@@ -65,7 +63,7 @@ export function FoundMessage({
           )}
         </p>
         <Link
-          to={to ?? { page: "room", roomId, seq }}
+          to={to ?? routeOf(message)}
           dir="auto"
           className={cx(
             "line-clamp-3 text-body wrap-anywhere after:absolute after:inset-0 after:rounded-xl",

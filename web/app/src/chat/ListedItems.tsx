@@ -28,7 +28,7 @@ export function ListedItems<T>({
   const pages = {
     loading: busy && items.length === 0,
     failure: null,
-    more: cursor === undefined || busy ? undefined : () => void run(() => list.load(cursor)),
+    more: cursor === undefined || busy ? undefined : () => void run(() => list.load(true)),
   };
   return (
     <>

@@ -1,6 +1,7 @@
 import { cx } from "../ui/classes";
 import { person } from "../ui/hue";
 import { useChatState } from "./context";
+import { nameOf } from "./names";
 
 /**
  * A name in a text that means somebody, in their colour; one's own stands out. It is the name by which they
@@ -15,9 +16,7 @@ export function NameInText({
   readonly userId: string | null;
 }) {
   const isSelf = useChatState((state) => userId === null || state.self.userId === userId);
-  const name = useChatState((state) =>
-    userId === null ? undefined : state.people.get(userId)?.displayName,
-  );
+  const name = useChatState((state) => (userId === null ? undefined : nameOf(state, userId)));
   return (
     <span
       {...(userId !== null && person(userId))}

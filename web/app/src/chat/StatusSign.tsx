@@ -3,8 +3,8 @@ import { useChatState } from "./context";
 
 /** The emoji of what somebody is doing, with its words for who rests on it or listens; or that it is a program. */
 export function StatusSign({ userId }: { readonly userId: string }) {
-  const status = useChatState((state) => state.people.get(userId)?.status);
-  if (status?.emoji === undefined) {
+  const { status, deactivated } = useChatState((state) => state.people.get(userId)) ?? {};
+  if (deactivated || status?.emoji === undefined) {
     return <BotSign userId={userId} />;
   }
   const label = status.text ?? status.emoji;
@@ -15,16 +15,17 @@ export function StatusSign({ userId }: { readonly userId: string }) {
   );
 }
 
-/** Tells a program from people, beside its name. */
+/** Marks a bot or a deactivated user beside the name. */
 export function BotSign({ userId }: { readonly userId: string }) {
-  return useChatState((state) => state.people.get(userId)?.bot) && <BotMark />;
+  const { bot, deactivated } = useChatState((state) => state.people.get(userId)) ?? {};
+  return (bot || deactivated) && <BotMark deactivated={deactivated} />;
 }
 
-export function BotMark() {
+export function BotMark({ deactivated }: { readonly deactivated?: boolean | undefined }) {
   const t = useT();
   return (
     <span className="shrink-0 rounded-md bg-press px-1.5 text-xs leading-4.5 font-normal text-ink-soft">
-      {t("bot")}
+      {t(deactivated ? "presence.deactivated" : "bot")}
     </span>
   );
 }

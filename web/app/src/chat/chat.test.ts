@@ -1,12 +1,13 @@
 import type { KodamaEvents, Room } from "@kodama/client";
 import { KodamaError, ProblemError, RefusedError } from "@kodama/client";
-import { describe, expect, it, vi } from "vitest";
-import { member, message, OTHER, room, SELF } from "../../test/values";
+import { beforeEach, describe, expect, it, vi } from "vitest";
+import { until } from "../../test/until";
+import { entry, member, message, OTHER, room, SELF } from "../../test/values";
 import { forgetLastVisit, keepLastVisit } from "./lastVisit";
 
 /** What stands for the SDK: events are given by hand, calls answer what a test says. */
 const fake = vi.hoisted(() => {
-  const listeners = new Map<string, (value: never) => void>();
+  const listeners = new Map<string, Set<(value: never) => void>>();
   return {
     listeners,
     api: {
@@ -15,6 +16,8 @@ const fake = vi.hoisted(() => {
       members: vi.fn(),
       me: vi.fn(),
       leave: vi.fn(),
+      markMentionsRead: vi.fn(),
+      threads: { list: vi.fn(async () => ({ threads: [] })), markRead: vi.fn() },
     },
     watchPresence: vi.fn(),
     read: vi.fn(),
@@ -32,11 +35,15 @@ vi.mock("@kodama/client", async (original) => ({
     watchPresence = fake.watchPresence;
     read = fake.read;
     forget = fake.forget;
-    changes = { flush: async () => undefined };
+    changes = {
+      flush: async () => undefined,
+      pending: { subscribe: () => () => undefined },
+    };
     timeline = fake.timeline;
     on(event: string, listener: (value: never) => void) {
-      fake.listeners.set(event, listener);
-      return () => fake.listeners.delete(event);
+      const listeners = fake.listeners.get(event) ?? new Set();
+      fake.listeners.set(event, listeners.add(listener));
+      return () => listeners.delete(listener);
     }
     start() {}
     close() {}
@@ -46,7 +53,9 @@ vi.mock("@kodama/client", async (original) => ({
 const { Chat } = await import("./chat");
 
 function emit<K extends keyof KodamaEvents>(event: K, value: KodamaEvents[K]): void {
-  (fake.listeners.get(event) as ((value: KodamaEvents[K]) => void) | undefined)?.(value);
+  for (const listener of fake.listeners.get(event) ?? []) {
+    listener(value as never);
+  }
 }
 
 async function open(rooms: readonly Room[]) {
@@ -54,11 +63,18 @@ async function open(rooms: readonly Room[]) {
   fake.api.rooms.mockResolvedValue({ rooms });
   fake.api.me.mockResolvedValue({ ...self, admin: true });
   const session = { logout: vi.fn(async () => undefined) };
-  const chat = new Chat(session as never, self);
+  const timers: (() => void)[] = [];
+  const chat = new Chat(session as never, self, undefined, { schedule: (run) => timers.push(run) });
+  fake.listeners.clear();
   chat.start();
-  await vi.waitFor(() => expect(chat.store.getState().roomsStatus).toBe("ready"));
-  return { chat, session, state: () => chat.store.getState() };
+  await until(() => expect(chat.store.getState().roomsStatus).toBe("ready"));
+  const runTimers = () => timers.splice(0).forEach((run) => void run());
+  return { chat, session, runTimers, state: () => chat.store.getState() };
 }
+
+beforeEach(() => {
+  vi.clearAllMocks();
+});
 
 describe("Chat", () => {
   it("shouldTakeLiveMessagesAndReadMarksIn", async () => {
@@ -89,7 +105,7 @@ describe("Chat", () => {
     const { state } = await open([]);
     fake.api.room.mockResolvedValue(room({ roomId: "r9", name: "new" }));
     emit("message", message(1, { roomId: "r9" }));
-    await vi.waitFor(() => expect(state().rooms.get("r9")?.name).toBe("new"));
+    await until(() => expect(state().rooms.get("r9")?.name).toBe("new"));
   });
 
   it("shouldFindRoomsThatAreOnNoPageYet", async () => {
@@ -110,13 +126,17 @@ describe("Chat", () => {
   it("shouldBeginWithTheRoomsOfTheLastVisitUntilTheServerTellsWhichThereAre", async () => {
     const left = room({ roomId: "r8", name: "left since" });
     const self = { userId: SELF, username: "self", displayName: "Self" };
-    const rooms = new Map([left, room({ lastSeq: 9 })].map((one) => [one.roomId, one]));
+    const rooms = new Map(
+      [left, room({ lastSeq: 9, notificationSettings: { level: "none" } })].map((one) => [
+        one.roomId,
+        one,
+      ]),
+    );
     const company = new Map([["r8", ["u1"]]]);
-    const notify = new Map([["r1", { level: "none" } as const]]);
-    keepLastVisit({ self, rooms, people: new Map(), company, notify }, null);
+    keepLastVisit({ self, rooms, people: new Map(), company }, null);
     const chat = new Chat({} as never, self);
     expect([...chat.store.getState().rooms.keys()].sort()).toEqual(["r1", "r8"]);
-    expect(chat.store.getState()).toMatchObject({ company, notify });
+    expect(chat.store.getState()).toMatchObject({ company, rooms });
 
     fake.api.rooms.mockResolvedValue({ rooms: [room({ lastSeq: 3 })] });
     await chat.rooms.load();
@@ -133,7 +153,7 @@ describe("Chat", () => {
     expect(state().absent.has("r9")).toBe(true);
     fake.api.room.mockResolvedValue(room({ roomId: "r9" }));
     emit("room", { roomId: "r9", change: "added" });
-    await vi.waitFor(() => expect(state().rooms.has("r9")).toBe(true));
+    await until(() => expect(state().rooms.has("r9")).toBe(true));
     expect(state().absent.has("r9")).toBe(false);
   });
 
@@ -209,7 +229,7 @@ describe("Chat", () => {
     fake.api.room.mockResolvedValue(room({ membersCount: 3 }));
     fake.api.members.mockResolvedValue({ members: [member(SELF), member(OTHER), member("u3")] });
     emit("message", message(2, { userId: "u3" }));
-    await vi.waitFor(() => expect(state().members.get("r1")?.byId.has("u3")).toBe(true));
+    await until(() => expect(state().members.get("r1")?.byId.has("u3")).toBe(true));
     expect(state().rooms.get("r1")?.membersCount).toBe(3);
 
     const { calls } = fake.api.members.mock;
@@ -217,7 +237,7 @@ describe("Chat", () => {
     emit("message", message(3, { userId: "gone" }));
     emit("message", message(4, { userId: "gone" }));
     emit("message", message(5, { userId: "u3" }));
-    await vi.waitFor(() => expect(calls).toHaveLength(count + 1));
+    await until(() => expect(calls).toHaveLength(count + 1));
   });
 
   it("shouldWatchThosePeopleWhoseDotsAreShown", async () => {
@@ -240,7 +260,7 @@ describe("Chat", () => {
       moreRooms: false,
     });
     expect(state().maxContent).toBe(1234);
-    await vi.waitFor(() => expect(state().rooms.get("r1")?.unread).toBe(7));
+    await until(() => expect(state().rooms.get("r1")?.unread).toBe(7));
   });
 
   it("shouldKeepNothingOfARoomThatEndsWhileItsMembersAreRead", async () => {
@@ -277,5 +297,91 @@ describe("Chat", () => {
     expect(chat.drafts.get("r1")).toBe("");
     expect(fake.forget).toHaveBeenCalled();
     expect(session.logout).toHaveBeenCalled();
+  });
+});
+
+describe("unread state", () => {
+  const mention = { mentions: [{ from: 0, to: 5, userId: SELF }] };
+  const sent = { ...entry(), state: "confirmed" } as const;
+
+  it("counts ordinary messages without a request", async () => {
+    const { chat, state, runTimers } = await open([room()]);
+    emit("message", message(1));
+    emit("message", message(2, { userId: SELF }));
+    emit("read", { roomId: "r1", userId: SELF, seq: 2 });
+    emit("message", message(3));
+    chat.reads.room("r1", 3);
+    emit("read", { roomId: "r1", userId: SELF, seq: 3 });
+    emit("message", message(4, { content: "`@self`" }));
+    runTimers();
+    expect(state().rooms.get("r1")?.unread).toBe(1);
+    expect(state().rooms.get("r1")?.unreadMentions).toBeUndefined();
+    expect(fake.api.room).not.toHaveBeenCalled();
+  });
+
+  it("does not move the room's marker for a reply, or past messages that were not seen", async () => {
+    const { state } = await open([room()]);
+    emit("message", message(1, { userId: SELF, threadSeq: 1, inRoom: true }));
+    emit("outbox", { ...sent, seq: 1, threadSeq: 1, inRoom: true });
+    emit("message", message(2));
+    emit("message", message(3, { userId: SELF }));
+    emit("outbox", { ...sent, seq: 3 });
+    expect(fake.read).not.toHaveBeenCalled();
+    expect(state().rooms.get("r1")).toMatchObject({ readSeq: 0, unread: 1 });
+  });
+
+  it("discards a response that an event has overtaken, and asks again", async () => {
+    const { chat, state, runTimers } = await open([room({ lastSeq: 4, readSeq: 4 })]);
+    fake.api.room.mockImplementationOnce(async () => {
+      emit("unread", { roomId: "r1", readSeq: 2, unread: 2 });
+      return room({ lastSeq: 4, readSeq: 4 });
+    });
+    await chat.rooms.loadOne("r1");
+    expect(state().rooms.get("r1")?.unread).toBe(2);
+    fake.api.room.mockResolvedValue(room({ lastSeq: 4, readSeq: 2, unread: 1 }));
+    runTimers();
+    await until(() => expect(state().rooms.get("r1")?.unread).toBe(1));
+  });
+
+  it("loads rooms beyond the first page, and drops one that the user has left", async () => {
+    const { chat, state, runTimers } = await open([room(), room({ roomId: "left" })]);
+    fake.api.rooms
+      .mockResolvedValueOnce({ rooms: [room()], nextCursor: "next" })
+      .mockResolvedValueOnce({ rooms: [room({ roomId: "old", unreadMentions: 1 })] });
+    fake.api.room.mockRejectedValueOnce(new ProblemError(404, "not_found", "", undefined));
+    await chat.rooms.load();
+    runTimers();
+    await until(() => expect([...state().rooms.keys()]).toEqual(["r1", "old"]));
+  });
+
+  it("sends the reads of an earlier page, also for a thread that is not listed", async () => {
+    const unread = room({ lastSeq: 9, unread: 2, unreadMentions: 1, mentions: [{ seq: 2 }] });
+    const earlier = await open([unread]);
+    earlier.chat.reads.room("r1", 9);
+    earlier.chat.reads.thread("r1", 1, 5);
+    earlier.chat.reads.mention(message(2, mention));
+    fake.read.mockClear();
+
+    const { state, runTimers } = await open([unread]);
+    expect(state().rooms.get("r1")).toMatchObject({ readSeq: 9, unread: 0, unreadMentions: 0 });
+    expect(fake.read).toHaveBeenCalledExactlyOnceWith("r1", 9);
+    fake.api.threads.markRead.mockResolvedValue(undefined);
+    fake.api.markMentionsRead.mockRejectedValueOnce(new TypeError()).mockResolvedValue(undefined);
+    await until(() => {
+      runTimers();
+      expect(fake.api.markMentionsRead).toHaveBeenCalledTimes(2);
+    });
+    expect(fake.api.markMentionsRead).toHaveBeenLastCalledWith("r1", { seqs: [2] });
+    expect(fake.api.threads.markRead).toHaveBeenCalledExactlyOnceWith("r1", 1, 5);
+  });
+
+  it("does not report a mention as seen after it was marked unread", async () => {
+    const { chat, runTimers } = await open([room()]);
+    emit("message", message(1, mention));
+    chat.reads.mention(message(1, mention));
+    emit("unread", { roomId: "r1", readSeq: 0, unread: 1 });
+    chat.reads.mention(message(1, mention));
+    runTimers();
+    expect(fake.api.markMentionsRead).not.toHaveBeenCalled();
   });
 });

@@ -1,4 +1,5 @@
 import {
+  type ClientOptions,
   type KodamaApi,
   KodamaClient,
   type Message,
@@ -6,12 +7,10 @@ import {
   type Self,
   type Session,
   type Timeline,
-  type User,
 } from "@kodama/client";
 import { translatorNow } from "../i18n/i18n";
 import { tellApart } from "../ui/hue";
 import type { Pictures } from "../ui/pictures";
-import { withCall, withoutRead } from "./calls";
 import { Drafts } from "./drafts";
 import { describe, describeRefusal, report } from "./errors";
 import { RoomFacts } from "./facts";
@@ -20,10 +19,13 @@ import { withMemberRead } from "./members";
 import { Membership } from "./membership";
 import { Mentions } from "./mentions";
 import { MessageSearch } from "./messageSearch";
+import { followOwnState } from "./ownState";
 import { Passages } from "./passages";
 import { People } from "./people";
+import { Reads } from "./reads";
+import { Refresher, type Schedule } from "./refresher";
 import { RoomList } from "./roomList";
-import { withChange, withChanged, withMessage, withRead, withUnread } from "./rooms";
+import { withChange } from "./rooms";
 import { Saved } from "./saved";
 import { type ChatStore, createChatStore } from "./store";
 import { Threads } from "./threads";
@@ -35,6 +37,11 @@ const MAX_CATCH_UP = 500;
 /** The protocol's limit of `watch_presence`. */
 const MAX_WATCHED = 1_000;
 
+/** For tests: the network and the timers. */
+interface ChatOptions extends Partial<ClientOptions> {
+  readonly schedule?: Schedule;
+}
+
 /**
  * The chat of one signed-in person in one tab: the live connection, and the state the screens show.
  * Events go into the store in the order in which they come; what an event does not tell whole is
@@ -43,6 +50,8 @@ const MAX_WATCHED = 1_000;
 export class Chat {
   readonly client: KodamaClient;
   readonly store: ChatStore;
+  readonly refresher: Refresher;
+  readonly reads: Reads;
   readonly drafts: Drafts;
   readonly people: People;
   readonly pictures: Pictures;
@@ -67,28 +76,45 @@ export class Chat {
   #notices = 0;
 
   /** `onSignOut` is called, and waited for, when the person signs out by themselves. */
-  constructor(session: Session, self: Self, onSignOut: () => unknown = () => undefined) {
+  constructor(
+    session: Session,
+    self: Self,
+    onSignOut: () => unknown = () => undefined,
+    options: ChatOptions = {},
+  ) {
     this.#session = session;
     this.#onSignOut = onSignOut;
-    this.client = new KodamaClient({ session, maxCatchUp: MAX_CATCH_UP });
+    this.client = new KodamaClient({
+      session,
+      maxCatchUp: MAX_CATCH_UP,
+      features: ["state"],
+      ...options,
+    });
+    const { api, changes, connection } = this.client;
+    const refresher = new Refresher(() => connection.get().status === "online", options.schedule);
+    this.refresher = refresher;
+    this.reads = new Reads(this, self.userId);
     this.store = createChatStore(self, lastVisitOf(self.userId));
     this.drafts = new Drafts(self.userId);
-    this.people = new People(this.client.api, this.store);
+    this.people = new People(api, this.store);
     this.pictures = {
       of: (userId) => {
         const path = this.store.getState().people.get(userId)?.pictureUrl;
-        return path && `${this.client.api.baseUrl}${path}`;
+        return path && `${api.baseUrl}${path}`;
       },
       subscribe: this.store.subscribe,
     };
-    this.rooms = new RoomList(this.client.api, this.store, this.people);
-    this.members = new Membership(this.client.api, this.store, this.people, this.rooms);
+    this.rooms = new RoomList(api, this.store, this.people, refresher, (room) => {
+      this.reads.confirm(room.roomId, room.readSeq);
+      return this.reads.applyTo(room);
+    });
+    this.members = new Membership(api, this.store, this.people, this.rooms);
     this.passages = new Passages(this.client, (roomId, seq) => this.#here(roomId, seq));
-    this.threads = new Threads(this.client.api, this.client.changes, self.userId);
-    this.mentions = new Mentions(this.client.api, self);
-    this.search = new MessageSearch(this.client.api, self.userId);
-    this.saved = new Saved(this.client.api, this.client.changes);
-    this.facts = new RoomFacts(this.client.api, this.store, self.userId);
+    this.threads = new Threads(api, changes, self.userId, refresher);
+    this.mentions = new Mentions(api, self.userId, refresher);
+    this.search = new MessageSearch(api, self.userId);
+    this.saved = new Saved(api, changes, refresher);
+    this.facts = new RoomFacts(api, this.store, self.userId);
   }
 
   start(): void {
@@ -96,7 +122,11 @@ export class Chat {
     const selfId = client.userId;
     this.#endings.push(
       this.drafts.listen(),
-      whenLeft(() => this.#keepVisit()),
+      ...followOwnState(this),
+      whenLeft(() => {
+        this.#keepVisit();
+        this.refresher.flush();
+      }),
       this.#finishWhenGone(),
       this.passages.listen(),
       client.connection.subscribe(() => {
@@ -111,39 +141,17 @@ export class Chat {
         this.#catchUp();
       }),
       client.on("message", (message) => this.#message(message)),
-      client.on("changed", (message) => {
-        store.setState((state) => ({ rooms: withChanged(state.rooms, message) }));
-        for (const one of [this.saved, this.threads, this.mentions, this.search]) {
-          one.changed(message);
-        }
-      }),
-      client.on("refused", (change) => {
-        this.notify(describeRefusal(change, translatorNow()));
-        this.saved.list.loadSoon();
-        this.threads.list.loadSoon();
-      }),
-      client.on("outbox", (entry) => {
-        // What somebody writes they have read. The rooms here know; the server has to be told.
-        if (entry.state === "confirmed" && entry.seq !== undefined) {
-          client.read(entry.roomId, entry.seq);
-        }
-      }),
+      client.on("changed", (message) => this.search.changed(message)),
+      client.on("refused", (change) => this.notify(describeRefusal(change, translatorNow()))),
       client.on("read", (mark) => {
         this.members.meet(mark.roomId, mark.userId);
         store.setState((state) => {
           const list = state.members.get(mark.roomId);
           const next = list && withMemberRead(list, mark);
-          return {
-            rooms: withRead(state.rooms, mark, selfId),
-            members:
-              next === undefined || next === list
-                ? state.members
-                : new Map(state.members).set(mark.roomId, next),
-          };
+          return next === undefined || next === list
+            ? {}
+            : { members: new Map(state.members).set(mark.roomId, next) };
         });
-      }),
-      client.on("unread", (mark) => {
-        store.setState((state) => ({ rooms: withUnread(state.rooms, mark) }));
       }),
       client.on("typing", (signal) => {
         store.setState((state) => ({ typing: withTyping(state.typing, signal, selfId) }));
@@ -156,15 +164,15 @@ export class Chat {
           presence: new Map(state.presence).set(presence.userId, presence),
         }));
       }),
-      client.on("people", (users) => this.#looks(users)),
+      client.on("people", (users) => {
+        // An unknown user is fetched when shown, and from then on again after each reconnect.
+        this.people.learn(users.filter(({ userId }) => store.getState().people.has(userId)));
+      }),
       client.on("room", (change) => this.#changed(change)),
       client.on("error", report),
       store.subscribe((state, before) => {
         if (state.rooms !== before.rooms || state.members !== before.members) {
           this.#watchPresence();
-        }
-        if (state.rooms !== before.rooms) {
-          this.#hearCalls();
         }
         for (const [roomId, { byId }] of state.members === before.members ? [] : state.members) {
           if (byId.size !== before.members.get(roomId)?.byId.size) {
@@ -174,10 +182,10 @@ export class Chat {
       }),
     );
     client.start();
+    this.reads.resume();
     this.uploads.resume();
     store.setState({ connection: client.connection.get() });
     void this.rooms.load();
-    void this.#readSelf();
   }
 
   /** Ends the connection; what waits to be sent is kept for the next time. */
@@ -194,6 +202,7 @@ export class Chat {
     await this.client.changes.flush();
     await this.#onSignOut();
     this.drafts.clear();
+    this.reads.clear();
     this.search.recent.clear();
     await this.uploads.forget();
     await this.client.forget();
@@ -305,52 +314,18 @@ export class Chat {
     }
   }
 
-  async #readSelf(): Promise<void> {
-    try {
-      const self = await this.client.api.me();
-      this.store.setState({ self });
-      this.people.learn([self]);
-    } catch {
-      // The name of the sign-in stays; the next connect asks again.
-    }
-  }
-
   /** After each connect: what may have been missed is read again. */
   #catchUp(): void {
-    if (this.store.getState().roomsStatus !== "loading") {
-      void this.rooms.load();
-    }
     this.members.catchUp();
     this.search.retry();
     this.people.catchUp();
-    for (const { list } of [this.saved, this.threads, this.mentions]) {
-      list.loadSoon();
-    }
-    void this.#readSelf();
   }
 
-  #message(message: Message): void {
-    this.members.meet(message.roomId, message.userId);
-    this.threads.heard(message);
-    this.mentions.heard(message);
+  #message({ roomId, userId }: Message): void {
+    this.members.meet(roomId, userId);
     this.store.setState((state) => ({
-      rooms: withMessage(state.rooms, message, this.client.userId),
-      typing: withTyping(
-        state.typing,
-        { roomId: message.roomId, userId: message.userId, isTyping: false },
-        this.client.userId,
-      ),
+      typing: withTyping(state.typing, { roomId, userId, isTyping: false }, this.client.userId),
     }));
-    if (!this.store.getState().rooms.has(message.roomId)) {
-      void this.rooms.loadOne(message.roomId);
-    }
-  }
-
-  #looks(users: readonly User[]): void {
-    this.people.learn(users);
-    if (users.some(({ userId }) => userId === this.client.userId)) {
-      void this.#readSelf();
-    }
   }
 
   #changed(change: RoomChange): void {
@@ -380,19 +355,6 @@ export class Chat {
           const members = new Map(state.members);
           return members.delete(change.roomId) ? { members } : {};
         });
-    }
-  }
-
-  /** Who calls this person by name, in what they have not read. */
-  #hearCalls(): void {
-    const { rooms, calls, self } = this.store.getState();
-    let next = calls;
-    for (const { roomId, unread, readSeq, lastMessage } of rooms.values()) {
-      next = withoutRead(next, roomId, readSeq);
-      next = unread > 0 && lastMessage ? withCall(next, lastMessage, self) : next;
-    }
-    if (next !== calls) {
-      this.store.setState({ calls: next });
     }
   }
 

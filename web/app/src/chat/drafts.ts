@@ -1,4 +1,5 @@
-import { forget, remember, remembered } from "../browser/storage";
+import { forget, keysOf, remember, remembered } from "../browser/storage";
+import { repair } from "./repair";
 
 /**
  * What is written in a room and not sent yet; kept over reloads, per person, on this device.
@@ -10,6 +11,7 @@ import { forget, remember, remembered } from "../browser/storage";
 export class Drafts {
   readonly #userId: string;
   readonly #watchers = new Map<string, (text: string) => void>();
+  readonly #listeners = new Set<() => void>();
   /** By room: what was written in this tab. */
   readonly #own = new Map<string, string>();
   /** By room: what was written elsewhere and is shown here. */
@@ -29,12 +31,39 @@ export class Drafts {
     return offered;
   }
 
+  /** Like `get`, for callers that do not show the draft in a composer. Has no side effects. */
+  peek(place: string): string {
+    return this.#ownIn(place) || (remembered(this.#key(place)) ?? "");
+  }
+
+  /** The rooms, threads and edited messages that have a draft. */
+  places(): readonly string[] {
+    const prefix = this.#key("");
+    const stored = [...keysOf(prefix), ...keysOf(prefix, "sessionStorage")];
+    const all = new Set([...stored.map((key) => key.slice(prefix.length)), ...this.#own.keys()]);
+    return [...all].filter((place) => this.peek(place) !== "").sort();
+  }
+
+  /** Calls the listener after any draft changes, in any tab. Returns a function that unsubscribes. */
+  readonly subscribe = (listener: () => void): (() => void) => {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  };
+
+  /** Adds text on a new line after the draft, and updates the composer that shows it. */
+  append(place: string, added: string): void {
+    const text = [this.peek(place), added].filter(Boolean).join("\n");
+    this.put(place, text);
+    this.#watchers.get(place)?.(text);
+  }
+
   /** Somebody has written this here. */
   put(roomId: string, text: string): void {
     const before = this.#ownIn(roomId) || this.#offered.get(roomId);
     this.#keep(roomId, text);
     if (text !== "") {
       remember(this.#key(roomId), text);
+      this.#changed();
       return;
     }
     if (remembered(this.#key(roomId)) === before) {
@@ -46,7 +75,7 @@ export class Drafts {
   /** It was sent from here: there is nothing left to send, in any tab. */
   sent(roomId: string, text: string): void {
     this.#keep(roomId, "");
-    if (remembered(this.#key(roomId))?.trim() === text.trim()) {
+    if (repair(remembered(this.#key(roomId)) ?? "").trim() === repair(text).trim()) {
       remember(this.#key(roomId), null);
     }
     this.#tell(roomId, text.trim());
@@ -81,6 +110,7 @@ export class Drafts {
       } else if (done !== undefined && newValue !== null) {
         this.#doneElsewhere(done, newValue);
       }
+      this.#changed();
     };
     addEventListener("storage", heard);
     return () => removeEventListener("storage", heard);
@@ -137,6 +167,13 @@ export class Drafts {
   #tell(roomId: string, text: string): void {
     remember(this.#note(roomId), text);
     remember(this.#note(roomId), null);
+    this.#changed();
+  }
+
+  #changed(): void {
+    for (const listener of this.#listeners) {
+      listener();
+    }
   }
 
   #roomOf(key: string | null, prefix: string): string | undefined {

@@ -74,6 +74,29 @@ export function report(error: Error): void {
   }
 }
 
+/** The key of the text that says why the server rejected a message. */
+export function refusalKey({ code, message = "" }: { code?: string; message?: string } = {}) {
+  switch (code) {
+    case "bad_request":
+      return reasonInText(message) ?? "message.refused.bad_request";
+    case "not_member":
+    case "too_large":
+    case "rate_limited":
+    case "busy":
+      return `message.refused.${code}` as const;
+    default:
+      return "message.refused.other";
+  }
+}
+
+/** These reasons share their error code with others. Only the server's text distinguishes them. */
+function reasonInText(message: string) {
+  if (message.includes("@all")) {
+    return "message.refused.all";
+  }
+  return message.includes("archived") ? "room.archived.hint" : undefined;
+}
+
 /** Why a message is as before although this person has changed it. */
 export function describeRefusal({ deed, refusal }: PendingChange, t: Translate): string {
   const { code = "", message = "" } = refusal ?? {};
@@ -81,7 +104,7 @@ export function describeRefusal({ deed, refusal }: PendingChange, t: Translate):
     case "edit changed":
       return t("message.change.edited");
     case "edit not_allowed":
-      return t("message.change.late");
+      return t(reasonInText(message) ?? "message.change.late");
     case "react invalid":
       return t("message.change.reactions");
     case "pin invalid":

@@ -13,7 +13,6 @@ afterEach(() => {
 test("what the list does not tell of a room is asked for once", async () => {
   const api = {
     members: vi.fn(async () => ({ members: [member(SELF), member(OTHER)] })),
-    roomNotificationSettings: vi.fn(async () => ({ level: "none" as const })),
   };
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
   const facts = new RoomFacts(api, store, SELF);
@@ -24,8 +23,6 @@ test("what the list does not tell of a room is asked for once", async () => {
   }
   await vi.runAllTimersAsync();
 
-  expect(api.roomNotificationSettings).toHaveBeenCalledTimes(3);
   expect(api.members).toHaveBeenCalledExactlyOnceWith("3", expect.anything());
   expect(store.getState().company.get("3")).toEqual([OTHER]);
-  expect(store.getState().notify.get("1")).toEqual({ level: "none" });
 });

@@ -10,22 +10,18 @@ const MOST = 200;
 const FEW = 4;
 
 /**
- * What the list of rooms does not tell of each: who is in a group without a name, and whether a room is
- * muted. It is asked for once for each room that comes into sight, a few at a time.
+ * What the list of rooms does not tell of each: who is in a group without a name.
+ * It is asked for once for each such room that comes into sight, a few at a time.
  */
 export class RoomFacts {
-  readonly #api: Pick<KodamaApi, "members" | "roomNotificationSettings">;
+  readonly #api: Pick<KodamaApi, "members">;
   readonly #store: ChatStore;
   readonly #selfId: string;
   readonly #asked = new Set<string>();
   readonly #waiting: Room[] = [];
   #running = 0;
 
-  constructor(
-    api: Pick<KodamaApi, "members" | "roomNotificationSettings">,
-    store: ChatStore,
-    selfId: string,
-  ) {
+  constructor(api: Pick<KodamaApi, "members">, store: ChatStore, selfId: string) {
     this.#api = api;
     this.#store = store;
     this.#selfId = selfId;
@@ -33,7 +29,8 @@ export class RoomFacts {
 
   /** This room is on the screen. */
   want(room: Room): void {
-    if (this.#asked.has(room.roomId) || this.#asked.size >= MOST) {
+    const isUnnamed = room.roomType === "group" && room.name === null;
+    if (!isUnnamed || this.#asked.has(room.roomId) || this.#asked.size >= MOST) {
       return;
     }
     this.#asked.add(room.roomId);
@@ -50,17 +47,16 @@ export class RoomFacts {
         return;
       }
       this.#running++;
-      Promise.allSettled([this.#readCompany(room), this.#readSettings(room)]).finally(() => {
-        this.#running--;
-        this.#pump();
-      });
+      this.#readCompany(room)
+        .catch(() => undefined)
+        .finally(() => {
+          this.#running--;
+          this.#pump();
+        });
     }
   }
 
-  async #readCompany({ roomId, roomType, name }: Room): Promise<void> {
-    if (roomType !== "group" || name !== null) {
-      return;
-    }
+  async #readCompany({ roomId }: Room): Promise<void> {
     const { members } = await this.#api.members(roomId, { limit: FEW });
     const others = members.filter(({ userId }) => userId !== this.#selfId);
     this.#store.setState((state) => ({
@@ -70,10 +66,5 @@ export class RoomFacts {
         others.map(({ userId }) => userId),
       ),
     }));
-  }
-
-  async #readSettings({ roomId }: Room): Promise<void> {
-    const settings = await this.#api.roomNotificationSettings(roomId);
-    this.#store.setState((state) => ({ notify: new Map(state.notify).set(roomId, settings) }));
   }
 }

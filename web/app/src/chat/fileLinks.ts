@@ -1,83 +1,181 @@
-import type { FileLink } from "@kodama/client";
-import { useCallback, useEffect, useState } from "react";
+import { ProblemError } from "@kodama/client";
+import { useCallback, useSyncExternalStore } from "react";
 import type { Chat } from "./chat";
 import { useChat } from "./context";
 
-/** A link that ends sooner is asked for anew. */
-const ENOUGH_MS = 5 * 60_000;
-/** As many as one call takes. */
-const AT_ONCE = 200;
+/**
+ * The server guarantees an hour. The age of a URL is used instead of its `expiresAt`, which would
+ * depend on this computer's clock being right.
+ */
+const MAX_AGE_MS = 50 * 60_000;
+/** Timers stop while the computer sleeps, so ages are polled. */
+const POLL_MS = 15_000;
+const FIRST_RETRY_MS = 1_000;
+const MAX_RETRY_MS = 30_000;
+/** The server's limit for one request. */
+const BATCH_SIZE = 200;
 
-/** The addresses of files, asked for together by all that come on the page together. */
-class Links {
+/** The result of the latest request for a file's URL. Each response creates a new object. */
+export interface Link {
+  /** `deleted` also covers a file that the user may no longer read. */
+  readonly status: "loading" | "ready" | "failed" | "deleted";
+  /** After a failed request, the previous URL. */
+  readonly url?: string;
+  /** When `url` was requested, by the wall clock and by the monotonic clock. */
+  readonly requestedAt?: readonly [number, number];
+}
+
+const LOADING: Link = { status: "loading" };
+
+/** The wall clock can be set back and the monotonic clock can stop in sleep, so both must agree. */
+export function isFresh({ requestedAt }: Link): boolean {
+  return (
+    requestedAt !== undefined &&
+    Math.abs(Date.now() - requestedAt[0]) < MAX_AGE_MS &&
+    performance.now() - requestedAt[1] < MAX_AGE_MS
+  );
+}
+
+/**
+ * Signed file URLs. Requests are batched. While a file has subscribers, its URL is renewed before it
+ * expires and on reconnect, and a failed request is retried with exponential backoff.
+ */
+export class FileLinks {
   readonly #chat: Chat;
-  readonly #known = new Map<string, Promise<FileLink | null>>();
-  #wanted = new Map<string, (link: FileLink | null) => void>();
+  readonly #links = new Map<string, Link>();
+  readonly #listeners = new Map<string, Set<() => void>>();
+  /** Requests that are queued or in flight. */
+  readonly #pending = new Map<string, Promise<Link>>();
+  readonly #queue = new Map<string, (link: Link) => void>();
+  #failures = 0;
+  #retry: ReturnType<typeof setTimeout> | undefined;
+  #stop: (() => void) | undefined;
 
   constructor(chat: Chat) {
     this.#chat = chat;
   }
 
-  get(fileId: string): Promise<FileLink | null> {
-    let link = this.#known.get(fileId);
-    if (!link) {
-      link = new Promise((resolve) => {
-        if (this.#wanted.size === 0) {
-          setTimeout(() => void this.#ask(), 0);
-        }
-        this.#wanted.set(fileId, resolve);
-      });
-      this.#known.set(fileId, link);
+  get(fileId: string): Link {
+    return this.#links.get(fileId) ?? LOADING;
+  }
+
+  subscribe(fileId: string, listener: () => void): () => void {
+    const listeners = this.#listeners.get(fileId) ?? new Set();
+    this.#listeners.set(fileId, listeners.add(listener));
+    this.#stop ??= this.#start();
+    const link = this.get(fileId);
+    if (listeners.size === 1 && (link.status !== "ready" || !isFresh(link))) {
+      this.#links.delete(fileId);
+      void this.renew(fileId);
     }
-    return link;
-  }
-
-  forget(fileId: string): void {
-    this.#known.delete(fileId);
-  }
-
-  async #ask(): Promise<void> {
-    const wanted = [...this.#wanted];
-    this.#wanted = new Map();
-    for (let from = 0; from < wanted.length; from += AT_ONCE) {
-      const some = wanted.slice(from, from + AT_ONCE);
-      const links = await this.#chat.client.api.files
-        .links(some.map(([fileId]) => fileId))
-        .catch(() => null);
-      for (const [fileId, tell] of some) {
-        const link = links?.find((one) => one.fileId === fileId) ?? null;
-        if (link === null) {
-          this.forget(fileId);
-        } else {
-          const left = Date.parse(link.expiresAt) - Date.now() - ENOUGH_MS;
-          setTimeout(() => this.forget(fileId), Math.max(0, left));
-        }
-        tell(link);
+    return () => {
+      listeners.delete(listener);
+      if (listeners.size === 0) {
+        this.#listeners.delete(fileId);
       }
+      if (this.#listeners.size === 0) {
+        this.#stop?.();
+        this.#stop = undefined;
+      }
+    };
+  }
+
+  /** Requests the URL from the server once. Never rejects. */
+  renew(fileId: string): Promise<Link> {
+    const request =
+      this.#pending.get(fileId) ??
+      new Promise<Link>((resolve) => {
+        if (this.#queue.size === 0) {
+          setTimeout(() => void this.#flush(), 0);
+        }
+        this.#queue.set(fileId, resolve);
+      });
+    this.#pending.set(fileId, request);
+    return request;
+  }
+
+  #start(): () => void {
+    const renewStale = () => this.#renewIf((link) => link.status === "ready" && !isFresh(link));
+    // Fresh URLs too: the response makes failed images and players load again.
+    const renewAll = () => this.#renewIf((link) => link.status !== "deleted");
+    const poll = setInterval(renewStale, POLL_MS);
+    const unsubscribe = this.#chat.store.subscribe(({ connection }, before) => {
+      if (connection.status === "online" && before.connection.status !== "online") {
+        renewAll();
+      }
+    });
+    addEventListener("online", renewAll);
+    document.addEventListener("visibilitychange", renewStale);
+    return () => {
+      clearInterval(poll);
+      clearTimeout(this.#retry);
+      unsubscribe();
+      removeEventListener("online", renewAll);
+      document.removeEventListener("visibilitychange", renewStale);
+    };
+  }
+
+  #renewIf(isDue: (link: Link) => boolean): void {
+    for (const fileId of this.#listeners.keys()) {
+      if (isDue(this.get(fileId))) {
+        void this.renew(fileId);
+      }
+    }
+  }
+
+  async #flush(): Promise<void> {
+    const queued = [...this.#queue];
+    this.#queue.clear();
+    for (let from = 0; from < queued.length; from += BATCH_SIZE) {
+      const batch = queued.slice(from, from + BATCH_SIZE);
+      const linkOf = await this.#request(batch.map(([fileId]) => fileId));
+      for (const [fileId, resolve] of batch) {
+        const link = linkOf(fileId);
+        this.#links.set(fileId, link);
+        this.#pending.delete(fileId);
+        resolve(link);
+        for (const listener of this.#listeners.get(fileId) ?? []) {
+          listener();
+        }
+      }
+    }
+  }
+
+  async #request(fileIds: readonly string[]): Promise<(fileId: string) => Link> {
+    const { api } = this.#chat.client;
+    const requestedAt = [Date.now(), performance.now()] as const;
+    try {
+      const urls = new Map((await api.files.links(fileIds)).map((one) => [one.fileId, one.url]));
+      this.#failures = 0;
+      return (fileId) => {
+        const url = urls.get(fileId);
+        return url === undefined
+          ? { status: "deleted" }
+          : { status: "ready", url: url.startsWith("/") ? api.baseUrl + url : url, requestedAt };
+      };
+    } catch (error) {
+      const backoffMs = Math.min(MAX_RETRY_MS, FIRST_RETRY_MS * 2 ** this.#failures++);
+      const retryAfterMs = (error instanceof ProblemError && error.retryAfterMs) || 0;
+      clearTimeout(this.#retry);
+      this.#retry = setTimeout(
+        () => this.#renewIf((link) => link.status === "failed"),
+        Math.max(retryAfterMs, backoffMs * (0.5 + Math.random() / 2)),
+      );
+      return (fileId) => ({ ...this.get(fileId), status: "failed" });
     }
   }
 }
 
-const books = new WeakMap<Chat, Links>();
+const instances = new WeakMap<Chat, FileLinks>();
 
-/** The address of a file, once there is one; `again` when it led nowhere. */
-export function useFileLink(fileId: string): { readonly url?: string; readonly again: () => void } {
+/** Returns a file's current link, and a function that requests it again. */
+export function useFileLink(fileId: string): readonly [Link, () => Promise<Link>] {
   const chat = useChat();
-  const [link, setLink] = useState<FileLink | null>(null);
-  const [tries, setTries] = useState(0);
-  const links = books.get(chat) ?? new Links(chat);
-  books.set(chat, links);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another try asks again
-  useEffect(() => {
-    let isWanted = true;
-    void links.get(fileId).then((found) => isWanted && setLink(found));
-    return () => {
-      isWanted = false;
-    };
-  }, [links, fileId, tries]);
-  const again = useCallback(() => {
-    links.forget(fileId);
-    setTries((count) => Math.min(count + 1, 3));
-  }, [links, fileId]);
-  return { ...(link && { url: `${chat.client.api.baseUrl}${link.url}` }), again };
+  const links = instances.get(chat) ?? new FileLinks(chat);
+  instances.set(chat, links);
+  const link = useSyncExternalStore(
+    useCallback((listener) => links.subscribe(fileId, listener), [links, fileId]),
+    () => links.get(fileId),
+  );
+  return [link, useCallback(() => links.renew(fileId), [links, fileId])];
 }

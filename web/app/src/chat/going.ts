@@ -1,5 +1,6 @@
+import { isInRoom, type Message } from "@kodama/client";
 import { createContext, use } from "react";
-import { navigate } from "../browser/router";
+import { navigate, type Route } from "../browser/router";
 
 /** Shows a message in its place. */
 export type Go = (roomId: string, seq: number) => void;
@@ -11,4 +12,10 @@ export const GoContext = createContext<Go>((roomId, seq) =>
 
 export function useGo(): Go {
   return use(GoContext);
+}
+
+/** Returns the route that shows a message: in its thread if the room does not show it. */
+export function routeOf(message: Message): Route {
+  const { roomId, seq, threadSeq: root = seq } = message;
+  return { page: "room", roomId, seq, ...(!isInRoom(message) && { panel: "thread", root }) };
 }

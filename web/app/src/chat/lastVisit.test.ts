@@ -6,16 +6,17 @@ import { forgetLastVisit, heardSince, keepLastVisit, lastVisitOf, whenLeft } fro
 const self = { userId: SELF, username: "self", displayName: "Self" };
 const other = { userId: OTHER, username: "other", displayName: "Other" };
 const people = new Map([self, other].map((one) => [one.userId, one]));
-const read = room({ lastSeq: 2, readSeq: 2, lastMessage: message(2) });
+const read = room({
+  lastSeq: 2,
+  readSeq: 2,
+  lastMessage: message(2),
+  notificationSettings: { level: "none" },
+});
 
 function keep(kept = read, change: Partial<TimelineView> = {}): void {
   const view = { status: "ready", messages: [message(1), message(2)], ...change } as TimelineView;
   const company = new Map([["r1", [OTHER]]]);
-  const notify = new Map([["r1", { level: "none" }]] as const);
-  keepLastVisit(
-    { self, people, rooms: new Map([["r1", kept]]), company, notify },
-    { roomId: "r1", view },
-  );
+  keepLastVisit({ self, people, rooms: new Map([["r1", kept]]), company }, { roomId: "r1", view });
 }
 
 beforeEach(() => localStorage.clear());
@@ -28,7 +29,6 @@ it("shouldBringBackTheRoomsAndTheConversationThatWasOpen", () => {
     talk: { roomId: "r1", messages: [message(1), message(2)] },
     people: [other],
     company: [["r1", [OTHER]]],
-    notify: [["r1", { level: "none" }]],
   });
 });
 

@@ -1,4 +1,4 @@
-import type { Message, Room, RoomNotificationSettings, TimelineView, User } from "@kodama/client";
+import type { Message, Room, TimelineView, User } from "@kodama/client";
 import { LAST_VISIT, remember, remembered } from "../browser/storage";
 import { byActivity, type Rooms } from "./rooms";
 
@@ -22,7 +22,6 @@ export interface LastVisit {
   readonly people: readonly User[];
   /** What the list of rooms does not tell: it is asked for again, once the list is there. */
   readonly company: readonly (readonly [string, readonly string[]])[];
-  readonly notify: readonly (readonly [string, RoomNotificationSettings])[];
 }
 
 /**
@@ -50,24 +49,17 @@ export function keepLastVisit(
     rooms,
     people,
     company,
-    notify,
   }: {
     readonly self: User;
     readonly rooms: Rooms;
     readonly people: ReadonlyMap<string, User>;
     readonly company: ReadonlyMap<string, readonly string[]>;
-    readonly notify: ReadonlyMap<string, RoomNotificationSettings>;
   },
   open: { readonly roomId: string; readonly view: TimelineView } | null,
 ): void {
   const talk = open && talkOf(rooms.get(open.roomId), open.view);
   const kept = byActivity(rooms).slice(0, MOST_ROOMS);
-  const ofKept = <T>(facts: ReadonlyMap<string, T>) =>
-    kept.flatMap(({ roomId }) => {
-      const fact = facts.get(roomId);
-      return fact === undefined ? [] : [[roomId, fact] as const];
-    });
-  const others = ofKept(company);
+  const others = [...company].filter(([roomId]) => kept.some((room) => room.roomId === roomId));
   const named = new Set([
     ...(talk?.messages.map(({ userId }) => userId) ?? []),
     ...others.flatMap(([, userIds]) => userIds),
@@ -78,7 +70,6 @@ export function keepLastVisit(
     talk,
     people: [...named].flatMap((userId) => people.get(userId) ?? []),
     company: others,
-    notify: ofKept(notify),
   };
   remember(LAST_VISIT, JSON.stringify({ build: BUILD, visit }));
 }

@@ -1,12 +1,18 @@
 import type { FollowedThread, Message, PendingChange } from "@kodama/client";
 import { expect, test, vi } from "vitest";
+import { until } from "../../test/until";
 import { message, OTHER, SELF } from "../../test/values";
-import { names } from "./calls";
-import { Mentions } from "./mentions";
+import { Mentions, mentionsUser } from "./mentions";
+import { Refresher } from "./refresher";
 import { Saved } from "./saved";
 import { Threads } from "./threads";
 
-const self = { userId: SELF, username: "self", displayName: "Self" };
+/** Runs waiting tasks only on `flush`. */
+const manual = () =>
+  new Refresher(
+    () => true,
+    () => undefined,
+  );
 const seqs = (list: { readonly items: readonly Message[] }) => list.items.map(({ seq }) => seq);
 
 function openSaved() {
@@ -17,7 +23,7 @@ function openSaved() {
     pending: { get: () => pending, subscribe: () => () => undefined },
   };
   const api = { savedMessages: vi.fn(async () => ({ messages: [message(1)] })) };
-  return { changes, pending, saved: new Saved(api, changes as never) };
+  return { changes, pending, saved: new Saved(api, changes as never, manual()) };
 }
 
 test("what is saved last comes first, and is there at once", async () => {
@@ -51,25 +57,36 @@ test("a saved message that changes is shown as it is now", async () => {
   expect(saved.list.items).toEqual([message(1, { content: "new", rev: 1 })]);
 });
 
-test("who is named is what the server says; of old messages, what their text does", () => {
-  const byServer = (userId?: string) => ({
-    content: "@x",
-    mentions: [{ from: 0, to: 2, ...(userId && { userId }) }],
-  });
-  expect(names(byServer(SELF), self)).toBe(true);
-  expect(names(byServer(), self)).toBe(true);
-  expect(names({ ...byServer(OTHER), content: "@self" }, self)).toBe(false);
-  expect(names({ content: "はい@selfさん" }, self)).toBe(true);
+test("a saved message that is deleted while the list loads is not shown", async () => {
+  const { saved } = openSaved();
+  const loading = saved.list.load();
+  saved.changed(message(1, { messageType: "deleted", rev: 1 }));
+  await loading;
+  expect(saved.list.items).toEqual([]);
+});
+
+test("only the server decides who is mentioned", () => {
+  const byServer = (userId?: string) =>
+    message(1, { content: "@self", mentions: [{ from: 0, to: 2, ...(userId && { userId }) }] });
+  expect(mentionsUser(byServer(SELF), SELF)).toBe(true);
+  expect(mentionsUser(byServer(), SELF)).toBe(true);
+  expect(mentionsUser(byServer(OTHER), SELF)).toBe(false);
+  expect(mentionsUser({ ...byServer(), userId: SELF }, SELF)).toBe(false);
+  expect(mentionsUser(message(1, { content: "`@self`" }), SELF)).toBe(false);
 });
 
 test("mentions come in live, and go when an edit names nobody any more", async () => {
-  const mentions = new Mentions({ mentions: async () => ({ messages: [] }) }, self);
-  await mentions.list.load();
   const named = { mentions: [{ from: 0, to: 5, userId: SELF }] };
-  mentions.heard(message(1, named));
-  mentions.heard(message(2));
-  mentions.heard(message(3, { ...named, userId: SELF }));
-  expect(seqs(mentions.list)).toEqual([1]);
+  const api = { mentions: vi.fn(async () => ({ messages: [message(1, named)] })) };
+  const refresher = manual();
+  const mentions = new Mentions(api, SELF, refresher);
+  mentions.changed(message(2));
+  mentions.changed(message(3, { mentions: [{ from: 0, to: 4 }], userId: SELF }));
+  refresher.flush();
+  expect(api.mentions).not.toHaveBeenCalled();
+  mentions.changed(message(1, named));
+  refresher.flush();
+  await until(() => expect(seqs(mentions.list)).toEqual([1]));
   mentions.changed(message(1, { rev: 1, content: "never mind" }));
   expect(seqs(mentions.list)).toEqual([]);
 });
@@ -80,21 +97,23 @@ test("a thread that was answered comes first, with what is new in it", async () 
     unread: 0,
     readSeq: 5,
   });
-  const api = {
-    list: async () => ({ threads: [thread(1), thread(2)] }),
-    markRead: vi.fn(async () => undefined),
-  };
+  const api = { list: vi.fn(async () => ({ threads: [thread(1), thread(2)] })) };
   const pending = { get: () => [] };
   const changes = { follow: vi.fn(), unfollow: vi.fn(), pending } as never;
-  const threads = new Threads({ threads: api as never }, changes, SELF);
+  const refresher = manual();
+  const threads = new Threads({ threads: api as never }, changes, SELF, refresher);
   await threads.list.load();
-  threads.heard(message(6, { threadSeq: 2 }));
-  expect(threads.list.items).toEqual([{ ...thread(2), unread: 1 }, thread(1)]);
-  await threads.read("r1", 2, 6);
-  await threads.read("r1", 2, 6);
-  expect(api.markRead).toHaveBeenCalledExactlyOnceWith("r1", 2, 6);
-  threads.heard(message(7, { threadSeq: 1, userId: SELF }));
-  expect(threads.list.items[0]).toEqual({ ...thread(1), readSeq: 7 });
+  const answered = [{ ...thread(2), unread: 1 }, thread(1)];
+  api.list.mockResolvedValue({ threads: answered });
+  expect(threads.heard(message(6, { threadSeq: 2 }))).toBe(true);
+  refresher.flush();
+  await until(() => expect(threads.list.items).toEqual(answered));
+  threads.read("r1", 2, 6);
+  expect(threads.list.items[0]).toEqual({ ...thread(2), readSeq: 6 });
+  // Only the first reply in an unlisted thread needs a request, unless the user writes it.
+  expect(threads.heard(message(7, { threadSeq: 3 }))).toBe(true);
+  expect(threads.heard(message(8, { threadSeq: 3 }))).toBe(false);
+  expect(threads.heard(message(9, { threadSeq: 3, userId: SELF }))).toBe(true);
   threads.follow(message(2), false);
   expect(threads.list.items.map((one) => one.message.seq)).toEqual([1]);
   threads.follow(message(2), true);

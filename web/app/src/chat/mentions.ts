@@ -1,40 +1,46 @@
-import type { KodamaApi, Message, User } from "@kodama/client";
-import { names } from "./calls";
+import type { KodamaApi, Message, Room } from "@kodama/client";
+import type { Refresher } from "./refresher";
 import { ServerList } from "./serverList";
 import { withState } from "./states";
 
 const PAGE = 50;
 
-/** The messages that name this person, the newest first. */
+/** Whether another user's message mentions this user, directly or with `@all`. The server decides. */
+export function mentionsUser(message: Message, userId: string): boolean {
+  return (
+    message.userId !== userId &&
+    (message.mentions ?? []).some((one) => (one.userId ?? userId) === userId)
+  );
+}
+
+/** Whether the room lists this message among the user's unread mentions. */
+export function isUnreadMention(room: Room | undefined, seq: number): boolean {
+  return (room?.mentions ?? []).some((one) => one.seq === seq);
+}
+
+/** The messages that mention this user, newest first. */
 export class Mentions {
-  readonly #self: User;
+  readonly #selfId: string;
   readonly list: ServerList<Message>;
 
-  constructor(api: Pick<KodamaApi, "mentions">, self: User) {
-    this.#self = self;
-    this.list = new ServerList(async (cursor) => {
+  constructor(api: Pick<KodamaApi, "mentions">, selfId: string, refresher: Refresher) {
+    this.#selfId = selfId;
+    this.list = new ServerList("mentions", refresher, async (cursor) => {
       const { messages, nextCursor } = await api.mentions({ limit: PAGE, cursor });
       return { items: messages, nextCursor };
     });
   }
 
-  heard(message: Message): void {
-    if (message.userId !== this.#self.userId && message.mentions && names(message, this.#self)) {
-      this.list.change((messages) => [message, ...messages]);
-    }
-  }
-
-  /** An edit may name somebody, or not any more. */
+  /** Applies a new, edited or deleted message. */
   changed(message: Message): void {
-    const isKnown = this.list.items.some(({ messageId }) => messageId === message.messageId);
-    if (isKnown) {
-      this.list.change((messages) => withState(messages, message).filter(isNaming));
-    } else if (message.mentions && message.editedAt && names(message, this.#self)) {
+    // The server also lists the user's own messages that mention them by name.
+    const isMention = (one: Message) =>
+      mentionsUser(one, this.#selfId) ||
+      !!one.mentions?.some(({ userId }) => userId === this.#selfId);
+    const isListed = this.list.items.some(({ messageId }) => messageId === message.messageId);
+    if (isListed !== isMention(message) || (isListed && message.editedAt)) {
       this.list.loadSoon();
     }
+    this.list.change((messages) => withState(messages, message).filter(isMention));
   }
-}
-
-function isNaming({ mentions }: Message): boolean {
-  return mentions !== undefined;
 }

@@ -1,6 +1,5 @@
 import { type FoundMessage, type KodamaApi, type Message, ProblemError } from "@kodama/client";
 import { createStore } from "zustand/vanilla";
-import { wantedOf } from "./query";
 import { RecentSearches } from "./recentSearches";
 
 export type Sort = "newest" | "best";
@@ -13,6 +12,8 @@ interface State {
   readonly found: string;
   readonly messages: readonly FoundMessage[];
   readonly cursor: string | undefined;
+  /** The server is still building its index, so messages may be missing. */
+  readonly incomplete?: boolean | undefined;
   readonly searching: boolean;
   readonly failure: unknown;
 }
@@ -46,6 +47,8 @@ export class MessageSearch {
   readonly recent: RecentSearches;
   /** Null for who begins. */
   left: Left | null = null;
+  /** Turns the text of the field into a query. The lazily loaded results page sets it. */
+  toQuery = (text: string) => text.trim();
   readonly #api: Pick<KodamaApi, "search">;
   #wanted = "";
   #asking = new AbortController();
@@ -64,7 +67,7 @@ export class MessageSearch {
 
   /** What stands in the field now. It is looked for once they pause. */
   write(text: string, isComposing = false): void {
-    const wanted = wantedOf(text);
+    const wanted = this.toQuery(text);
     const isSame = wanted === this.#wanted;
     const isWaiting = this.#pause !== undefined;
     this.#wanted = wanted;
@@ -147,6 +150,7 @@ export class MessageSearch {
         found: wanted,
         messages: [...before, ...page.messages.filter(({ messageId }) => !known.has(messageId))],
         cursor: page.nextCursor,
+        incomplete: page.incomplete,
       });
     } catch (failure) {
       // Signs alone, for one: there is nothing to look for, and nothing has failed.

@@ -1,7 +1,10 @@
 import { expect, test } from "vitest";
-import { room } from "../../test/values";
+import { member, room, SELF } from "../../test/values";
 import { translator } from "../i18n/i18n";
-import { isMuted, roomName } from "./names";
+import { initials } from "../ui/initials";
+import { NO_MEMBERS, withMembers } from "./members";
+import { isMuted, nameOf, roomName } from "./names";
+import { createChatStore } from "./store";
 
 const group = (membersCount: number) => room({ roomType: "group", name: null, membersCount });
 
@@ -23,4 +26,22 @@ test("a room is muted for good, or until a moment", () => {
   expect(isMuted({ level: "none" }, noon)).toBe(true);
   expect(isMuted({ mutedUntil: "2026-01-15T12:00:01Z" }, noon)).toBe(true);
   expect(isMuted({ mutedUntil: "2026-01-15T11:59:59Z" }, noon)).toBe(false);
+});
+
+test.each([
+  ["Aiko Mori", true, "Aiko Mori (@aiko)"],
+  ["ａｉｋｏ\u3000mori\u200b", true, "Aiko Mori (@aiko)"],
+  ["Aiko Morita", true, "Aiko Mori"],
+  ["Aiko Mori", false, "Aiko Mori"],
+])("beside %j (in a shared room: %s), Aiko Mori is shown as %j", (displayName, isMember, shown) => {
+  const users = [member("aiko", { displayName: "Aiko Mori" }), member("other", { displayName })];
+  const state = {
+    ...createChatStore(member(SELF)).getState(),
+    people: new Map(users.map((user) => [user.userId, user])),
+    rooms: new Map([["r1", room()]]),
+    members: new Map([["r1", withMembers(NO_MEMBERS, users.slice(0, isMember ? 2 : 1), true)]]),
+  };
+
+  expect(nameOf(state, "aiko")).toBe(shown);
+  expect(initials(shown)).toBe("AM");
 });

@@ -3,9 +3,55 @@ import { useEffect } from "react";
 import { type Translate, useT } from "../i18n/i18n";
 import type { Chat } from "./chat";
 import { useChat, useChatState } from "./context";
+import type { ChatState } from "./store";
 
 /** So many people tell a group apart. */
 const SOUGHT = 20;
+
+/** For each version of the known users: the ids of all users with the same name, by user id. */
+const indexes = new WeakMap<ChatState["people"], Map<string, string[]>>();
+
+function namesakesOf(people: ChatState["people"], userId: string): readonly string[] | undefined {
+  let index = indexes.get(people);
+  if (!index) {
+    index = new Map();
+    indexes.set(people, index);
+    const byName = new Map<string, string[]>();
+    for (const [id, { displayName }] of people) {
+      // Case, width and invisible characters do not tell two names apart.
+      const name = displayName
+        .normalize("NFKC")
+        .toLowerCase()
+        .replace(/[\s\p{DI}]/gu, "");
+      const ids = byName.get(name) ?? [];
+      ids.push(id);
+      byName.set(name, ids);
+      index.set(id, ids);
+    }
+  }
+  return index.get(userId);
+}
+
+/**
+ * Returns a user's display name, followed by the username if another user in one of the rooms has the
+ * same name. Users that are only known from a search do not count, so searching renames no one.
+ */
+export function nameOf(
+  { people, rooms, members, company }: ChatState,
+  userId: string,
+): string | undefined {
+  const user = people.get(userId);
+  const isInRooms = (id: string) =>
+    [...rooms.values()].some(
+      ({ roomId, peer }) =>
+        peer?.userId === id ||
+        members.get(roomId)?.byId.has(id) ||
+        company.get(roomId)?.includes(id),
+    );
+  return user?.username && namesakesOf(people, userId)?.some((id) => id !== userId && isInRooms(id))
+    ? `${user.displayName} (@${user.username})`
+    : user?.displayName;
+}
 
 /** What a room is called: its name, the other person's, or those of who else is in it. */
 export function roomName(room: Room, t: Translate, others: readonly string[] = []): string {
@@ -26,19 +72,19 @@ function companyName(names: readonly string[], count: number, t: Translate): str
 /** What a room is called now; a group without a name is asked who is in it. */
 export function useRoomName(room: Room): string {
   const t = useT();
-  const others = useChatState((state) => {
-    const { people, members, company, self } = state;
+  const names = useChatState((state) => {
+    const { members, company, self } = state;
     if (room.name !== null || room.peer) {
-      return "";
+      return (room.peer && nameOf(state, room.peer.userId)) ?? "";
     }
     const known = members.get(room.roomId)?.byId.keys() ?? company.get(room.roomId) ?? [];
     return [...known]
       .filter((userId) => userId !== self.userId)
       .slice(0, 2)
-      .map((userId) => people.get(userId)?.displayName ?? "…")
+      .map((userId) => nameOf(state, userId) ?? "…")
       .join("\n");
   });
-  return roomName(room, t, others === "" ? [] : others.split("\n"));
+  return (room.peer && names) || roomName(room, t, names === "" ? [] : names.split("\n"));
 }
 
 /** How a search is told of a room: where it has no name, by those of the others in it. */
@@ -64,7 +110,7 @@ export function roomTitle(room: Room, t: Translate): string {
 /** A person's name; an ellipsis until it is known. */
 export function useName(userId: string): string {
   const chat = useChat();
-  const name = useChatState((state) => state.people.get(userId)?.displayName);
+  const name = useChatState((state) => nameOf(state, userId));
   useEffect(() => {
     if (name === undefined) {
       chat.people.want(userId);

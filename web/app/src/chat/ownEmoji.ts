@@ -1,6 +1,7 @@
-import type { CustomEmoji } from "@kodama/client";
+import { type CustomEmoji, NetworkError, ProblemError } from "@kodama/client";
 import { useEffect } from "react";
 import { createStore, type StoreApi, useStore } from "zustand";
+import { shortcodesIn } from "../markdown/shortcodes";
 import type { Chat } from "./chat";
 import { useChat } from "./context";
 import type { Emoji } from "./emoji";
@@ -15,10 +16,8 @@ export interface OwnEmoji {
 /** So old may the list be where all names in a text are known, and where one is not. */
 const OLD_MS = 5 * 60_000;
 const YOUNG_MS = 15_000;
+export const RETRY_MS = 5_000;
 const NOTHING: OwnEmoji = { byName: new Map(), mayAdd: false };
-
-/** A name between colons: neither a time of day nor part of an address. Japanese may stand around it. */
-const NAMED = /(?<![A-Za-z0-9/]):(?=[^:]*\p{L})([\p{L}\p{M}\p{N}_+-]{2,30}):(?![A-Za-z0-9/])/u;
 
 const stores = new WeakMap<Chat, StoreApi<OwnEmoji>>();
 /** When the server was asked last. */
@@ -30,8 +29,8 @@ function storeOf(chat: Chat): StoreApi<OwnEmoji> {
   return store;
 }
 
-/** Asks the server, unless it was asked a moment ago. Without an answer things stay as they are. */
-async function ask(chat: Chat, maxAgeMs: number): Promise<void> {
+/** Asks the server, unless it was asked a moment ago. Retries after a temporary failure. */
+export async function ask(chat: Chat, maxAgeMs: number): Promise<void> {
   const store = storeOf(chat);
   const now = Date.now();
   if (now - (asked.get(chat) ?? Number.NEGATIVE_INFINITY) < maxAgeMs) {
@@ -46,8 +45,11 @@ async function ask(chat: Chat, maxAgeMs: number): Promise<void> {
     if (isNew || mayAdd !== mightAdd) {
       store.setState({ byName: new Map(emoji.map((one) => [one.name, one])), mayAdd });
     }
-  } catch {
-    // Names stay words until the next try.
+  } catch (error) {
+    if (error instanceof NetworkError || (error instanceof ProblemError && error.status >= 429)) {
+      // Unless a later request has been made.
+      setTimeout(() => asked.get(chat) === now && ask(chat, 0), RETRY_MS);
+    }
   }
 }
 
@@ -78,7 +80,9 @@ export function useParts(text: string): readonly Part[] {
   const chat = useChat();
   const byName = useStore(storeOf(chat), (state) => state.byName);
   const parts = partsOf(text, byName);
-  const isKnown = parts.every(({ text: part, emoji }) => emoji !== undefined || !NAMED.test(part));
+  const isKnown = parts.every(
+    ({ text: part, emoji }) => emoji !== undefined || shortcodesIn(part).length === 0,
+  );
   const hasNames = parts.length > 1 || !isKnown;
   useEffect(() => {
     if (hasNames) {
@@ -91,14 +95,14 @@ export function useParts(text: string): readonly Part[] {
 export function partsOf(text: string, byName: OwnEmoji["byName"]): readonly Part[] {
   const parts: Part[] = [];
   let end = 0;
-  for (const found of text.matchAll(new RegExp(NAMED, "gu"))) {
-    const emoji = byName.get((found[1] ?? "").normalize("NFKC").toLowerCase());
+  for (const { from, to, name } of shortcodesIn(text)) {
+    const emoji = byName.get(name.normalize("NFKC").toLowerCase());
     if (emoji) {
-      if (found.index > end) {
-        parts.push({ text: text.slice(end, found.index) });
+      if (from > end) {
+        parts.push({ text: text.slice(end, from) });
       }
-      parts.push({ text: found[0], emoji });
-      end = found.index + found[0].length;
+      parts.push({ text: text.slice(from, to), emoji });
+      end = to;
     }
   }
   return end < text.length || parts.length === 0 ? [...parts, { text: text.slice(end) }] : parts;

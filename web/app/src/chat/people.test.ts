@@ -1,5 +1,6 @@
 import type { User } from "@kodama/client";
 import { expect, it, vi } from "vitest";
+import { until } from "../../test/until";
 import { member, OTHER, room, SELF } from "../../test/values";
 import { NO_MEMBERS, withMembers } from "./members";
 import { People } from "./people";
@@ -22,13 +23,13 @@ it("shouldReadAgainAfterAnAbsenceWhoWasReadOneByOne", async () => {
   const { store, user, people } = setUp();
   people.want(OTHER);
   people.want(OTHER);
-  await vi.waitFor(() => expect(store.getState().people.get(OTHER)?.displayName).toBe("Ken"));
+  await until(() => expect(store.getState().people.get(OTHER)?.displayName).toBe("Ken"));
   expect(user).toHaveBeenCalledOnce();
 
   user.mockResolvedValue(looking("Kenji"));
   people.catchUp();
 
-  await vi.waitFor(() => expect(store.getState().people.get(OTHER)?.displayName).toBe("Kenji"));
+  await until(() => expect(store.getState().people.get(OTHER)?.displayName).toBe("Kenji"));
 });
 
 it("shouldShowANewLookWhereverTheOldOneStood", () => {

@@ -86,21 +86,23 @@ export class People {
   }
 }
 
-/** What everybody sees of somebody, without what else an answer says of them. */
+const USER_FIELDS = [
+  "userId",
+  "username",
+  "displayName",
+  "former",
+  "deactivated",
+  "bot",
+  "reading",
+  "pictureUrl",
+  "status",
+  "workingHours",
+] as const satisfies readonly (keyof User)[];
+
+/** Returns only the fields of `User`, in a fixed order. Members and the own user have more. */
 function userOf(person: User): User {
-  const { userId, username, displayName, former, bot, reading, pictureUrl, status, workingHours } =
-    person;
-  return {
-    userId,
-    username,
-    displayName,
-    ...(former && { former }),
-    ...(bot && { bot }),
-    ...(reading !== undefined && { reading }),
-    ...(pictureUrl !== undefined && { pictureUrl }),
-    ...(status && { status }),
-    ...(workingHours && { workingHours }),
-  };
+  const fields = USER_FIELDS.map((field) => [field, person[field]]);
+  return Object.fromEntries(fields.filter(([, value]) => value !== undefined));
 }
 
 function isAlike(one: User, other: User | undefined): boolean {

@@ -5,25 +5,19 @@ import {
   type ReadMark,
   type Room,
   type RoomChange,
+  type UnreadMention,
 } from "@kodama/client";
+import { mentionsUser } from "./mentions";
 
 /**
  * The caller's rooms by id. Every function here takes a state and returns the next one, the very
- * same object where nothing changed. Positions (`lastSeq`, `readSeq`) only move forward, because
- * answers of the HTTP API and live events overtake each other.
+ * same object where nothing changed. The server owns the counts: where these functions can only
+ * estimate one, `RoomList` fetches the room again.
  */
 export type Rooms = ReadonlyMap<string, Room>;
 
-/** A page of the room list, or one room, as the server has just told it. */
-export function withRooms(rooms: Rooms, fresh: readonly Room[]): Rooms {
-  const next = new Map(rooms);
-  for (const room of fresh) {
-    next.set(room.roomId, merged(rooms.get(room.roomId), room));
-  }
-  return next;
-}
-
-function merged(known: Room | undefined, fresh: Room): Room {
+/** Combines a room with a response that live events have overtaken: positions only move forward. */
+export function merged(known: Room | undefined, fresh: Room): Room {
   if (known === undefined) {
     return fresh;
   }
@@ -41,28 +35,30 @@ function merged(known: Room | undefined, fresh: Room): Room {
   return isOvertaken ? { ...room, unread: Math.min(known.unread, left(room)) } : room;
 }
 
-/**
- * A live message. What the reader wrote, here or on another device, is read by them, and so is
- * everything before it.
- */
+/** Counts a live message. The user's own message is not counted, because its read marker usually follows. */
 export function withMessage(rooms: Rooms, message: Message, selfId: string): Rooms {
   const room = rooms.get(message.roomId);
-  if (room === undefined || message.seq <= (room.lastMessage?.seq ?? 0)) {
+  if (room === undefined || message.seq <= room.lastSeq) {
     return rooms;
   }
-  if (!isInRoom(message)) {
-    // Its thread tells of it.
-    return replaced(rooms, { ...room, lastSeq: Math.max(room.lastSeq, message.seq) });
-  }
-  const isOwn = message.userId === selfId;
-  const isNew = message.seq > room.lastSeq;
-  return replaced(rooms, {
+  const isShown = isInRoom(message);
+  const { seq, userId, threadSeq, quiet } = message;
+  const counts = isShown && userId !== selfId && !quiet && seq > room.readSeq;
+  const next = {
     ...room,
-    lastMessage: message,
-    lastSeq: Math.max(room.lastSeq, message.seq),
-    readSeq: isOwn ? Math.max(room.readSeq, message.seq) : room.readSeq,
-    unread: isOwn ? 0 : room.unread + (isNew && !message.quiet ? 1 : 0),
-  });
+    ...(isShown && { lastMessage: message }),
+    lastSeq: seq,
+    unread: room.unread + Number(counts),
+  };
+  const mention = { seq, userId, ...(threadSeq && { threadSeq }) };
+  return replaced(
+    rooms,
+    mentionsUser(message, selfId) ? withMentions(next, [mention, ...(room.mentions ?? [])]) : next,
+  );
+}
+
+export function withMentions(room: Room, mentions: readonly UnreadMention[]): Room {
+  return { ...room, mentions, unreadMentions: mentions.length };
 }
 
 /** The newest message of a room is another now. */
@@ -74,22 +70,33 @@ export function withChanged(rooms: Rooms, message: Message): Rooms {
     : rooms;
 }
 
+/** Moves the user's read marker forward. */
+export function readUpTo(room: Room, seq: number): Room {
+  if (seq <= room.readSeq) {
+    return room;
+  }
+  const read = { ...room, readSeq: seq };
+  // What follows the newest message that the room shows stands in threads.
+  const isRead = seq >= (room.lastMessage?.seq ?? room.lastSeq);
+  return { ...read, unread: isRead ? 0 : Math.min(room.unread, left(read)) };
+}
+
 /** Somebody has read; only the reader's own marks, from any of their devices, count here. */
 export function withRead(rooms: Rooms, mark: ReadMark, selfId: string): Rooms {
-  const room = rooms.get(mark.roomId);
-  if (room === undefined || mark.userId !== selfId || mark.seq <= room.readSeq) {
-    return rooms;
-  }
-  const read = { ...room, readSeq: mark.seq };
-  // What follows the newest message that the room shows stands in threads.
-  const isRead = mark.seq >= (room.lastMessage?.seq ?? room.lastSeq);
-  return replaced(rooms, { ...read, unread: isRead ? 0 : Math.min(room.unread, left(read)) });
+  return mark.userId === selfId
+    ? withUpdate(rooms, mark.roomId, (room) => readUpTo(room, mark.seq))
+    : rooms;
+}
+
+export function withUpdate(rooms: Rooms, roomId: string, update: (room: Room) => Room): Rooms {
+  const room = rooms.get(roomId);
+  const next = room && update(room);
+  return next && next !== room ? replaced(rooms, next) : rooms;
 }
 
 /** The reader wants to see something once more: the one case in which their marker goes back. */
 export function withUnread(rooms: Rooms, { roomId, readSeq, unread }: MarkedUnread): Rooms {
-  const room = rooms.get(roomId);
-  return room === undefined ? rooms : replaced(rooms, { ...room, readSeq, unread });
+  return withUpdate(rooms, roomId, (room) => ({ ...room, readSeq, unread }));
 }
 
 /** A change the server told of a room; `added` and `updated` are then fetched whole. */
@@ -149,7 +156,7 @@ export function nextUnread(
   const way = step > 0 ? sorted : sorted.toReversed();
   const open = way.findIndex((room) => room.roomId === openRoomId);
   const round = [...way.slice(open + 1), ...way.slice(0, Math.max(0, open))];
-  return round.find((room) => room.unread > 0);
+  return round.find((room) => room.unread > 0 || room.unreadMentions);
 }
 
 function activity(room: Room): string {

@@ -1,4 +1,5 @@
 import type { KodamaApi, LocalChanges, Message } from "@kodama/client";
+import type { Refresher } from "./refresher";
 import { ServerList } from "./serverList";
 import { withState } from "./states";
 
@@ -13,9 +14,10 @@ export class Saved {
   constructor(
     api: Pick<KodamaApi, "savedMessages">,
     changes: Pick<LocalChanges, "save" | "unsave" | "pending">,
+    refresher: Refresher,
   ) {
     this.#changes = changes;
-    this.list = new ServerList(async (cursor) => {
+    this.list = new ServerList("saved", refresher, async (cursor) => {
       const { messages, nextCursor } = await api.savedMessages({ limit: PAGE, cursor });
       return { items: this.#withPending(messages, cursor === undefined), nextCursor };
     });
@@ -32,11 +34,14 @@ export class Saved {
     this.#put(message, !isSaved);
   }
 
-  /** A message is another now. */
+  /** Applies an edit or a deletion. */
   changed(message: Message): void {
-    if (this.has(message.messageId)) {
-      this.list.change((messages) => withState(messages, message));
+    if (message.messageType === "deleted" && this.has(message.messageId)) {
+      this.list.loadSoon(); // The next page moves up.
     }
+    this.list.change((messages) =>
+      withState(messages, message).filter(({ messageType }) => messageType !== "deleted"),
+    );
   }
 
   /** What the server answers, as it will be once it has what was done here. */
@@ -49,12 +54,8 @@ export class Saved {
       const isIt = ({ messageId }: Message) => messageId === deed.messageId;
       const known = list.find(isIt) ?? this.list.items.find(isIt);
       list = list.filter((one) => !isIt(one));
-      if (deed.kind === "save" && isBeginning) {
-        if (known) {
-          list = [known, ...list];
-        } else {
-          this.list.loadSoon(); // It was saved before the page was opened anew, and is in the next answer.
-        }
+      if (deed.kind === "save" && isBeginning && known) {
+        list = [known, ...list];
       }
     }
     return list;

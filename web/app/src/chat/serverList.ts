@@ -1,8 +1,6 @@
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
-
-/** What the person opens the page for comes first; and several reasons to read a list are one. */
-const PATIENCE_MS = 1_500;
+import type { Refresher } from "./refresher";
 
 /** A list of the server's, as far as it is loaded. */
 export interface Listed<T> {
@@ -15,39 +13,70 @@ type Read<T> = (
   cursor: string | undefined,
 ) => Promise<{ readonly items: readonly T[]; readonly nextCursor?: string | undefined }>;
 
+type Update<T> = (items: readonly T[]) => readonly T[];
+
 /** Something of a person's own that the server keeps for all their devices; null until it was asked for. */
 export class ServerList<T> {
   readonly store = createStore<{ readonly list: Listed<T> | null }>(() => ({ list: null }));
   readonly #read: Read<T>;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #key: string;
+  readonly #refresher: Refresher;
+  #pages = 1;
+  /** The updates since the latest request began, which its response may lack. */
+  #missed: Update<T>[] | undefined;
 
-  constructor(read: Read<T>) {
+  constructor(key: string, refresher: Refresher, read: Read<T>) {
+    this.#key = key;
+    this.#refresher = refresher;
     this.#read = read;
   }
 
   get items(): readonly T[] {
-    return this.store.getState().list?.items ?? [];
+    return this.store.getState().list?.items ?? NOTHING;
   }
 
-  /** Reads it from its beginning when there is time for that. */
   loadSoon(): void {
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.load().catch(() => undefined), PATIENCE_MS);
+    this.#refresher.soon(this.#key, this.#fetch);
   }
 
-  /** Reads it from its beginning, or its next page. */
-  async load(cursor?: string): Promise<void> {
-    clearTimeout(this.#timer);
-    const { items, nextCursor } = await this.#read(cursor);
-    const before = cursor === undefined ? [] : this.items;
-    this.store.setState({ list: { items: [...before, ...items], cursor: nextCursor } });
+  /** Fetches the loaded pages again, and with `more` the next one too. */
+  load(more = false): Promise<unknown> {
+    this.#pages += Number(more);
+    return this.#refresher.now(this.#key, this.#fetch);
   }
 
-  /** What is known to be so, before the server says it. */
-  change(update: (items: readonly T[]) => readonly T[]): void {
-    const { list } = this.store.getState();
-    this.store.setState({ list: { ...list, items: update(list?.items ?? []) } });
+  /** Applies a known change. It must be idempotent: it is also applied to a response in flight. */
+  change(update: Update<T>): void {
+    this.#missed?.push(update);
+    const before = this.items;
+    const items = update(before);
+    if (items.length !== before.length || items.some((item, at) => item !== before[at])) {
+      this.store.setState(({ list }) => ({ list: { ...list, items } }));
+    }
   }
+
+  readonly #fetch = async (isLatest: () => boolean): Promise<void> => {
+    const missed: Update<T>[] = [];
+    this.#missed = missed;
+    try {
+      let items: readonly T[] = [];
+      let cursor: string | undefined;
+      let pages = 0;
+      do {
+        const page = await this.#read(cursor);
+        items = [...items, ...page.items];
+        cursor = page.nextCursor;
+      } while (cursor !== undefined && ++pages < this.#pages);
+      if (isLatest()) {
+        items = missed.reduce((list, update) => update(list), items);
+        this.store.setState({ list: { items, cursor } });
+      }
+    } finally {
+      if (isLatest()) {
+        this.#missed = undefined;
+      }
+    }
+  };
 }
 
 /** A part of what is loaded, or what follows from it; the same until that is another. */

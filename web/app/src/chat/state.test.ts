@@ -1,17 +1,22 @@
+import type { Room } from "@kodama/client";
 import { describe, expect, it } from "vitest";
 import { member, message, OTHER, room, SELF } from "../../test/values";
 import { parseRoute, pathOf } from "../browser/router";
 import { byRank, NO_MEMBERS, Readers, retaining, withMemberRead, withMembers } from "./members";
 import {
   byActivity,
+  merged,
   nextRoom,
   nextUnread,
+  type Rooms,
   withChange,
   withMessage,
   withRead,
-  withRooms,
 } from "./rooms";
 import { withTyping } from "./typing";
+
+const withRooms = (known: Rooms, more: readonly Room[]): Rooms =>
+  new Map([...known, ...more.map((one) => [one.roomId, one] as const)]);
 
 const rooms = new Map([["r1", room({ lastSeq: 5, readSeq: 5, lastMessage: message(5) })]]);
 
@@ -21,10 +26,12 @@ describe("rooms", () => {
     expect(next).toMatchObject({ lastSeq: 6, readSeq: 5, unread: 1, lastMessage: { seq: 6 } });
   });
 
-  it("shouldCountOwnMessagesOfAnotherDeviceAsRead", () => {
+  it("shouldCountOwnMessagesOfAnotherDeviceAsReadOnceItsMarkerArrives", () => {
     const unread = withMessage(rooms, message(6), SELF);
     const answered = withMessage(unread, message(7, { userId: SELF }), SELF);
-    expect(answered.get("r1")).toMatchObject({ lastSeq: 7, readSeq: 7, unread: 0 });
+    expect(answered.get("r1")).toMatchObject({ lastSeq: 7, readSeq: 5, unread: 1 });
+    const read = withRead(answered, { roomId: "r1", userId: SELF, seq: 7 }, SELF);
+    expect(read.get("r1")).toMatchObject({ lastSeq: 7, readSeq: 7, unread: 0 });
   });
 
   it("shouldIgnoreWhatIsKnownAlready", () => {
@@ -54,7 +61,7 @@ describe("rooms", () => {
       lastMessage: message(5),
       name: "renamed",
     });
-    expect(withRooms(live, [stale]).get("r1")).toMatchObject({
+    expect(merged(live.get("r1"), stale)).toMatchObject({
       name: "renamed",
       lastSeq: 6,
       readSeq: 6,

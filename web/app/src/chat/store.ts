@@ -1,14 +1,13 @@
 import type {
   ConnectionState,
   Message,
+  NotificationSettings,
   RoomEvent,
-  RoomNotificationSettings,
   Self,
   User,
   UserPresence,
 } from "@kodama/client";
 import { createStore } from "zustand/vanilla";
-import type { Calls } from "./calls";
 import type { LastVisit } from "./lastVisit";
 import type { MemberList } from "./members";
 import type { Rooms } from "./rooms";
@@ -45,12 +44,10 @@ export interface ChatState {
   /** Rooms that were asked for and are not there, or not for this person. */
   readonly absent: ReadonlySet<string>;
 
-  /** Who calls this person by name, by room. */
-  readonly calls: Calls;
   /** Some of the others in groups without a name, by room. */
   readonly company: ReadonlyMap<string, readonly string[]>;
-  /** What the person is notified of, by room, as far as it was asked for. */
-  readonly notify: ReadonlyMap<string, RoomNotificationSettings>;
+  /** The user's general settings; null until loaded. Each room carries its own. */
+  readonly notificationSettings: NotificationSettings | null;
 
   /** The messages that are about to be answered, by where that is done. */
   readonly quoted: ReadonlyMap<string, Message>;
@@ -80,9 +77,8 @@ export function createChatStore(self: Self, lastVisit: LastVisit | null = null) 
     lastVisit,
     roomsCursor: undefined,
     absent: new Set(),
-    calls: new Map(),
     company: new Map(lastVisit?.company),
-    notify: new Map(lastVisit?.notify),
+    notificationSettings: null,
     quoted: new Map(),
     told: new Map(),
     members: new Map(),

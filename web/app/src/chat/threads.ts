@@ -1,62 +1,71 @@
 import type { FollowedThread, KodamaApi, LocalChanges, Message } from "@kodama/client";
+import type { Refresher } from "./refresher";
 import { ServerList } from "./serverList";
 
 const PAGE = 50;
 
 /** The threads that this person follows, answered last first, with what is new in each. */
 export class Threads {
-  readonly #api: Pick<KodamaApi, "threads">;
   readonly #changes: Pick<LocalChanges, "follow" | "unfollow" | "pending">;
   readonly #selfId: string;
+  /** Unlisted threads for which a reply has already caused a refetch: the user does not follow them. */
+  readonly #unfollowed = new Set<string>();
   readonly list: ServerList<FollowedThread>;
 
   constructor(
     api: Pick<KodamaApi, "threads">,
     changes: Pick<LocalChanges, "follow" | "unfollow" | "pending">,
     selfId: string,
+    refresher: Refresher,
   ) {
-    this.#api = api;
     this.#changes = changes;
     this.#selfId = selfId;
-    this.list = new ServerList(async (cursor) => {
+    this.list = new ServerList("threads", refresher, async (cursor) => {
       const { threads, nextCursor } = await api.threads.list({ limit: PAGE, cursor });
+      for (const { message } of threads) {
+        this.#unfollowed.delete(`${message.roomId} ${message.seq}`);
+      }
       return { items: this.#withPending(threads, cursor === undefined), nextCursor };
     });
   }
 
-  /** Somebody wrote something: a reply is news to who follows its thread, and who answers follows. */
-  heard({ threadSeq, roomId, userId, seq }: Message): void {
-    if (threadSeq === undefined) {
-      return;
-    }
-    const known = find(this.list.items, roomId, threadSeq);
-    if (!known) {
-      // It may be one that this person began.
+  /** Refetches the list after a change to which threads are followed or listed. */
+  invalidate(): void {
+    this.#unfollowed.clear();
+    this.list.loadSoon();
+  }
+
+  /** Refetches the list if a new message may be a reply in a followed thread, and returns whether it may. */
+  heard({ threadSeq, roomId, userId }: Message): boolean {
+    const key = `${roomId} ${threadSeq}`;
+    const matters =
+      threadSeq !== undefined &&
+      (userId === this.#selfId ||
+        !this.#unfollowed.has(key) ||
+        find(this.list.items, roomId, threadSeq) !== undefined);
+    if (matters) {
+      this.#unfollowed.add(key);
       this.list.loadSoon();
-      return;
     }
-    const isOwn = userId === this.#selfId;
-    const next = isOwn
-      ? { ...known, unread: 0, readSeq: seq }
-      : { ...known, unread: known.unread + 1 };
-    this.list.change((threads) => [next, ...threads.filter((one) => one !== known)]);
+    return matters;
   }
 
-  /** A message that begins a thread may be another now. */
+  /** Applies an edit or a deletion. */
   changed(message: Message): void {
-    const known = find(this.list.items, message.roomId, message.seq);
-    if (known && (known.message.rev ?? 0) < (message.rev ?? 0)) {
-      this.#replace(known, { ...known, message });
+    if (message.threadSeq !== undefined && message.messageType === "deleted") {
+      this.invalidate();
     }
+    this.#update(message.roomId, message.seq, (thread) =>
+      (thread.message.rev ?? 0) < (message.rev ?? 0) ? { ...thread, message } : thread,
+    );
   }
 
-  /** This person has read a thread up to there. */
-  async read(roomId: string, rootSeq: number, seq: number): Promise<void> {
-    const known = find(this.list.items, roomId, rootSeq);
-    if (known && known.readSeq < seq) {
-      this.#replace(known, { ...known, readSeq: seq, unread: 0 });
-      await this.#api.threads.markRead(roomId, rootSeq, seq);
-    }
+  /** Shows a thread as read up to `seq`. */
+  read(roomId: string, rootSeq: number, seq: number): void {
+    this.#update(roomId, rootSeq, (thread) => {
+      const unread = seq < (thread.message.replies?.lastSeq ?? 0) ? thread.unread : 0;
+      return thread.readSeq < seq ? { ...thread, readSeq: seq, unread } : thread;
+    });
   }
 
   /** Follows a thread or no longer: at once here, and on the server as soon as that is possible. */
@@ -66,7 +75,7 @@ export class Threads {
     const readSeq = root.replies?.lastSeq ?? root.seq;
     this.list.change((threads) => [
       ...(follows ? [known ?? { message: root, unread: 0, readSeq }] : []),
-      ...threads.filter((one) => one !== known),
+      ...threads.filter(({ message }) => message.messageId !== root.messageId),
     ]);
   }
 
@@ -88,8 +97,11 @@ export class Threads {
     return list;
   }
 
-  #replace(known: FollowedThread, next: FollowedThread): void {
-    this.list.change((threads) => threads.map((one) => (one === known ? next : one)));
+  #update(roomId: string, rootSeq: number, next: (thread: FollowedThread) => FollowedThread): void {
+    this.list.change((threads) => {
+      const known = find(threads, roomId, rootSeq);
+      return known ? threads.map((one) => (one === known ? next(one) : one)) : threads;
+    });
   }
 }
 

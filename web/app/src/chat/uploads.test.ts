@@ -3,6 +3,7 @@ import { Blob, File } from "node:buffer";
 import type { Attachment, SendOptions, UploadOptions } from "@kodama/client";
 import { LocalLocks, NetworkError, ProblemError } from "@kodama/client";
 import { beforeEach, describe, expect, it, vi } from "vitest";
+import { until } from "../../test/until";
 import { SELF } from "../../test/values";
 import { Drafts } from "./drafts";
 import { createChatStore } from "./store";
@@ -78,7 +79,7 @@ describe("Uploads", () => {
 
     arrive(attachment("7"));
 
-    await vi.waitFor(() => expect(client.send).toHaveBeenCalledOnce());
+    await until(() => expect(client.send).toHaveBeenCalledOnce());
     const sent = { files: [attachment("7")], inRoom: false, clientId: expect.any(String) };
     expect(client.send).toHaveBeenCalledWith("r1", "look", sent);
     expect(at("r1")).toBeUndefined();
@@ -90,14 +91,14 @@ describe("Uploads", () => {
     const before = page(never);
     before.uploads.add("r1/3", "r1", [plan()]);
     before.uploads.post("r1/3", letter);
-    await vi.waitFor(() => expect(before.at("r1/3")?.uploads[0]?.upload).toBeDefined());
+    await until(() => expect(before.at("r1/3")?.uploads[0]?.upload).toBeDefined());
     const { clientId } = before.at("r1/3")?.letter ?? {};
     await before.uploads.close();
 
     const after = page(async () => attachment("8"));
     after.uploads.resume();
 
-    await vi.waitFor(() => expect(after.client.send).toHaveBeenCalledOnce());
+    await until(() => expect(after.client.send).toHaveBeenCalledOnce());
     const [roomId, file, options] = after.client.api.files.send.mock.lastCall ?? [];
     expect([roomId, file?.name, file?.size]).toEqual(["r1", "花見.txt", 9]);
     expect(options?.upload).toBe("/rooms/5/uploads/7");
@@ -117,12 +118,12 @@ describe("Uploads", () => {
     Object.defineProperty(film, "size", { value: 1e9 });
     before.uploads.add("r1", "r1", [plan(), film]);
     before.uploads.post("r1", letter);
-    await vi.waitFor(() => expect(before.at("r1")?.uploads[1]?.isFleeting).toBe(true));
+    await until(() => expect(before.at("r1")?.uploads[1]?.isFleeting).toBe(true));
     await before.uploads.close();
 
     const after = page(async () => attachment("8"));
     after.uploads.resume();
-    await vi.waitFor(() => expect(after.at("r1")?.uploads[0]?.attachment).toBeDefined());
+    await until(() => expect(after.at("r1")?.uploads[0]?.attachment).toBeDefined());
     expect(after.at("r1")).toMatchObject({ letter: undefined, uploads: [{}] });
     expect(after.client.send).not.toHaveBeenCalled();
     await after.uploads.forget();
@@ -132,7 +133,7 @@ describe("Uploads", () => {
     const before = page(never);
     before.uploads.add("r1", "r1", [plan()]);
     before.uploads.post("r1", letter);
-    await vi.waitFor(() => expect(before.at("r1")?.uploads[0]?.upload).toBeDefined());
+    await until(() => expect(before.at("r1")?.uploads[0]?.upload).toBeDefined());
     await before.uploads.close();
 
     const after = page(async () => attachment("8"));
@@ -145,7 +146,7 @@ describe("Uploads", () => {
     const next = page(async () => attachment("8"));
     next.drafts.put("r1", "look");
     next.uploads.resume();
-    await vi.waitFor(() => expect(next.client.send).toHaveBeenCalledOnce());
+    await until(() => expect(next.client.send).toHaveBeenCalledOnce());
     await next.uploads.forget();
   });
 
@@ -164,13 +165,13 @@ describe("Uploads", () => {
       .mockResolvedValueOnce(attachment("9"));
     uploads.add("r1", "r1", [plan(), plan()]);
     uploads.post("r1", letter);
-    await vi.waitFor(() =>
+    await until(() =>
       expect(uploads.parcels.getState().get("r1")?.uploads[0]?.attachment).toBeDefined(),
     );
     vi.setSystemTime(Date.now() + 48 * 3_600_000);
     arrive(attachment("8"));
 
-    await vi.waitFor(() => expect(client.send).toHaveBeenCalledOnce());
+    await until(() => expect(client.send).toHaveBeenCalledOnce());
     vi.useRealTimers();
     expect(client.send.mock.lastCall?.[2].files).toEqual([attachment("9"), attachment("8")]);
     await uploads.forget();
@@ -179,7 +180,7 @@ describe("Uploads", () => {
   it("should leave alone what another tab is sending, and other people's", async () => {
     const here = page(never);
     here.uploads.add("r1", "r1", [plan()]);
-    await vi.waitFor(() => expect(here.at("r1")?.uploads[0]?.upload).toBeDefined());
+    await until(() => expect(here.at("r1")?.uploads[0]?.upload).toBeDefined());
 
     const tab = page(never);
     const other = page(never, "u9");
@@ -210,7 +211,7 @@ describe("Uploads", () => {
     const film = plan();
     Object.defineProperty(film, "size", { value: 1e9 });
     uploads.add("r1", "r1", [film]);
-    await vi.waitFor(() => expect(at("r1")?.uploads[0]?.isFleeting).toBe(true));
+    await until(() => expect(at("r1")?.uploads[0]?.isFleeting).toBe(true));
     await uploads.forget();
   });
 
@@ -220,9 +221,25 @@ describe("Uploads", () => {
     });
     uploads.add("r1", "r1", [plan()]);
     uploads.post("r1", letter);
-    await vi.waitFor(() => expect(notify).toHaveBeenCalledOnce());
+    await until(() => expect(notify).toHaveBeenCalledOnce());
     expect(at("r1")).toMatchObject({ letter: undefined, uploads: [{ trouble: "tooLarge" }] });
     expect(client.send).not.toHaveBeenCalled();
+  });
+
+  it.each([
+    { others: [], files: [] },
+    { others: [plan()], files: [attachment("7")] },
+  ])("should send a message without its unreadable file", async ({ others, files }) => {
+    const { uploads, client, notify, at } = page(async () => attachment("7"));
+    client.api.files.send.mockRejectedValueOnce(new DOMException("gone", "NotFoundError"));
+    uploads.add("r1", "r1", [plan(), ...others]);
+    uploads.post("r1", letter);
+
+    await until(() => expect(client.send).toHaveBeenCalledOnce());
+    expect(client.send).toHaveBeenCalledWith("r1", "look", expect.objectContaining({ files }));
+    expect(notify).toHaveBeenCalledExactlyOnceWith(expect.stringContaining("cannot be read"));
+    expect(at("r1")).toBeUndefined();
+    await uploads.forget();
   });
 
   it("should try again while there is no connection", async () => {

@@ -1,4 +1,5 @@
 import {
+  type Attachment,
   type KodamaClient,
   NetworkError,
   OutboxFullError,
@@ -226,7 +227,6 @@ export class Uploads {
 
   /** The message goes when all of its files are there. */
   #deliver(place: string): void {
-    const { client, drafts, store } = this.#desk;
     const old = Date.now() - GOOD_MS;
     for (const { id, file, arrivedAtMs = old } of this.parcels.getState().get(place)?.uploads ??
       []) {
@@ -236,12 +236,16 @@ export class Uploads {
     }
     const parcel = this.parcels.getState().get(place);
     const files = parcel?.uploads.flatMap(({ attachment }) => attachment ?? []) ?? [];
-    if (!parcel?.letter || files.length < parcel.uploads.length) {
-      return;
+    if (parcel?.letter && files.length === parcel.uploads.length) {
+      this.#sendMessage(place, parcel.roomId, parcel.letter, files);
     }
-    const { content, options, clientId } = parcel.letter;
+  }
+
+  #sendMessage(place: string, roomId: string, letter: Letter, files: readonly Attachment[]): void {
+    const { client, drafts, store } = this.#desk;
+    const { content, options, clientId } = letter;
     try {
-      client.send(parcel.roomId, content, { ...options, clientId, files });
+      client.send(roomId, content, { ...options, clientId, files });
     } catch (error) {
       this.post(place, undefined);
       if (error instanceof OutboxFullError) {
@@ -309,10 +313,31 @@ export class Uploads {
   }
 
   #fail(place: string, id: string, file: File, error: unknown): void {
+    const parcel = this.parcels.getState().get(place);
+    const upload = parcel?.uploads.find((one) => one.id === id);
+    if (!parcel || !upload) {
+      return;
+    }
+    const { roomId, letter, uploads } = parcel;
+    const notify = (reason: "unreadable" | "stuck") => {
+      const name = file.name.replace(/\p{Bidi_C}/gu, "");
+      this.#desk.notify(translatorNow()(`composer.file.${reason}`, { name }));
+    };
+    if (error instanceof DOMException) {
+      // A folder, or a file that was deleted or changed. The message is sent without it.
+      this.remove(place, upload);
+      notify("unreadable");
+      if (uploads.length > 1) {
+        this.post(place, letter);
+      } else if (letter?.content) {
+        this.#sendMessage(place, roomId, letter, []);
+      }
+      return;
+    }
     this.#become(place, id, troubleOf(error));
-    if (this.parcels.getState().get(place)?.letter) {
+    if (letter) {
       this.post(place, undefined);
-      this.#desk.notify(translatorNow()("composer.file.stuck", { name: file.name }));
+      notify("stuck");
     }
   }
 }

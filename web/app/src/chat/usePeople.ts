@@ -1,6 +1,7 @@
 import type { User } from "@kodama/client";
 import { useEffect } from "react";
 import { useChat, useChatState } from "./context";
+import { nameOf } from "./names";
 
 /** The people of these ids, as far as their names are known; the others are asked for. */
 export function usePeople(
@@ -15,8 +16,9 @@ export function usePeople(
       }
     }
   }, [chat, known, userIds]);
-  return userIds.map((userId) => ({
-    userId,
-    displayName: known.get(userId)?.displayName ?? "…",
-  }));
+  // One string, so that the selector's result is stable.
+  const names = useChatState((state) =>
+    userIds.map((userId) => nameOf(state, userId)).join("\n"),
+  ).split("\n");
+  return userIds.map((userId, i) => ({ userId, displayName: names[i] || "…" }));
 }

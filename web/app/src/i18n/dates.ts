@@ -3,7 +3,7 @@ import { lazily } from "./lazily";
 
 /** Times of day, days and spans, as a reader of one language expects them; local time. */
 export interface Dates {
-  /** `14:05` */
+  /** `14:05` or `2:05 PM` */
   time(date: Date): string;
   /** For a list: the time today, else the day. */
   brief(date: Date, now: Date): string;
@@ -19,15 +19,23 @@ export interface Dates {
   span(seconds: number): string;
 }
 
+/**
+ * Names of days and months are in the language of the app. In English, the order of a date and the
+ * clock follow the browser's region; a browser in another language gets day, month and 24 hours.
+ */
 export function dates(language: Language, t: Translate): Dates {
-  const locale = language === "ja" ? "ja-JP" : "en-GB";
+  const isJapanese = language === "ja";
+  // Some browsers report tags that Intl rejects, such as en-US@posix.
+  const locale = isJapanese
+    ? "ja"
+    : (/^en\b(-[a-z]{2}\b)?/i.exec(navigator.language)?.[0] ?? "en-GB");
   const format = (options: Intl.DateTimeFormatOptions) =>
     lazily(() => new Intl.DateTimeFormat(locale, options));
-  const time = format({ hour: "2-digit", minute: "2-digit" });
+  const time = format(isJapanese ? { hour: "2-digit", minute: "2-digit" } : { timeStyle: "short" });
   const dayOfYear = format({ month: "short", day: "numeric" });
   const dayOfWeek = format({ weekday: "short" });
   const date = format({ year: "numeric", month: "numeric", day: "numeric" });
-  const weekday = language === "ja" ? "short" : "long";
+  const weekday = isJapanese ? "short" : "long";
   const day = format({ weekday, month: "long", day: "numeric" });
   const dayAndYear = format({ weekday, year: "numeric", month: "long", day: "numeric" });
   const whole = format({ dateStyle: "long" });

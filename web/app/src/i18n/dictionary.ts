@@ -12,7 +12,9 @@ export type Key = keyof English;
 export type Text<K extends Key> = English[K];
 
 /** The texts of one language: those of `from`, each under the same key. */
-type Translated<From> = { readonly [K in keyof From]: From[K] extends string ? string : Plural };
+export type Translated<From> = {
+  readonly [K in keyof From]: From[K] extends string ? string : Plural;
+};
 
 export type FirstTexts = Translated<typeof en>;
 export type MoreTexts = Translated<typeof enMore>;

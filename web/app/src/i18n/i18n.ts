@@ -37,7 +37,12 @@ export async function learn(language: Language): Promise<void> {
 
 /** Loads also those that the page does not begin with, of this and of each language that is chosen later. */
 export function learnMore(): Promise<void> {
-  learning ??= Promise.resolve().then(() => learn(useLanguage.getState().language));
+  learning ??= Promise.resolve()
+    .then(() => learn(useLanguage.getState().language))
+    .catch((failure: unknown) => {
+      learning = undefined; // The next caller tries again.
+      throw failure;
+    });
   return learning;
 }
 

@@ -5,6 +5,7 @@ export const ja: FirstTexts = {
   "app.name": "Kodama",
   "app.tagline": "呼べば、こたえる",
   "app.loading": "読み込み中…",
+  "app.notLoaded": "読み込めませんでした。",
   "app.crashed": "このページで問題が発生しました。",
   "app.crashed.detail": "送信した内容は保存されています。ページを再読み込みしてください。",
   "app.reload": "再読み込み",
@@ -210,6 +211,7 @@ export const ja: FirstTexts = {
   "message.refused.rate_limited": "短時間に送りすぎています。少し待ってください。",
   "message.refused.bad_request": "見える文字がないか、送信できない文字が含まれています。",
   "message.refused.busy": "サーバーが混み合っていて、今は受け付けられません。",
+  "message.refused.all": "この会話で@allを使えるのは管理者だけです。",
   "message.refused.other": "サーバーがこのメッセージを受け付けませんでした。",
   "message.react": "リアクション",
   "message.gotIt": "了解",
@@ -232,7 +234,6 @@ export const ja: FirstTexts = {
   "message.change.reactions": "このメッセージには、これ以上ほかのリアクションを付けられません。",
   "message.change.pins": "ピン留めの上限に達しています。先にどれかを外してください。",
   "message.change.full": "反映待ちの操作が多すぎます。接続が戻るまでお待ちください。",
-  "message.change.again": "もう一度編集",
   "message.you": "あなた",
   "pins.title": "ピン留め",
   "pins.go": "ピン留めしたメッセージへ移動",
@@ -244,6 +245,7 @@ export const ja: FirstTexts = {
   "composer.send": "送信",
   "composer.hint": "Enterで送信、Shift+Enterで改行",
   "composer.tooLong": "{count}文字超えています",
+  "composer.emptyCode": "コードブロックが空です。コードを入力するか、ブロックを削除してください。",
   "composer.left": "あと{count}文字",
   "composer.full": "送信待ちのメッセージが多すぎます。接続が戻るまでお待ちください。",
   "composer.hint.breaks": "{key}+Enterで送信、Enterで改行",
@@ -253,6 +255,8 @@ export const ja: FirstTexts = {
   "composer.attach": "ファイルを添付",
   "composer.drop": "{name}に追加",
   "composer.drop.hint": "送信する前にコメントを添えられます。",
+  "composer.file.unreadable":
+    "「{name}」はフォルダーか読み取れないファイルのため、添付されていません。",
   "composer.file.stuck":
     "「{name}」を送信できないため、メッセージは送られていません。書いた場所に残っています。",
   "composer.all": "全員",
@@ -264,8 +268,14 @@ export const ja: FirstTexts = {
 
   "presence.online": "オンライン",
   "presence.offline": "オフライン",
+  "presence.deactivated": "利用停止中",
+  "presence.removed": "削除済み",
   "presence.seen": "最終オンライン：{when}",
 
+  "profile.signOut": "ログアウト",
+  "profile.signOut.unsent": {
+    other: "未送信のメッセージが{count}件あり、失われます。ログアウトしますか？",
+  },
   "profile.menu": "プロフィールと設定",
   "keys.search": "メンバー・会話・メッセージを検索",
   "keys.rooms": "上下の会話へ移動",

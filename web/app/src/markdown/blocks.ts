@@ -1,23 +1,19 @@
+import { MAX_DEPTH, QUOTE } from "./lines";
+
 /**
  * Which lines begin something in a chat, where people type signs that Markdown would take away. A line
  * begins
  *  - a quote with `> ` and something to quote: not `>_<`, `>:(` or `>>> print(1)`;
  *  - a point of a list with `- `, `* ` or a number, if another point of its kind stands next to it or
- *    around it: a lone one is a dash, a footnote or a date;
- *  - code with three backticks, if they are closed.
+ *    around it: a lone one is a dash, a footnote or a date.
  */
 export interface Lines {
   /** Offsets of signs that could begin something, and do not. */
   readonly literal: readonly number[];
-  /** Numbers of the lines that begin code, from 1. */
-  readonly fences: ReadonlySet<number>;
   /** Numbers of the lines that may be rows of a table, from 1. */
   readonly rows: ReadonlySet<number>;
 }
 
-const MAX_DEPTH = 6;
-const QUOTE = /^[ \t]*>(?:[ \t]|$)/;
-const FENCE = /^ {0,3}(`{3,})[ \t]*[\w+#.-]{0,32}[ \t]*$/;
 const POINT = /^([ \t]*)([-*]|\d{1,9}([.)]))[ \t]+(?=\S)/;
 /** What Markdown would take for the beginning of a list or a quote. */
 const SIGN = /^[ \t]*(?:>|(?:[-+*]|\d{1,9}[.)])(?=\s|$))/;
@@ -30,11 +26,10 @@ interface Point {
   hasCompany: boolean;
 }
 
+/** @param source the result of `maskCode`, in which three backticks are always a fence */
 export function linesOf(source: string): Lines {
   const lines = source.split("\n");
-  const closing = closingFences(lines);
   const literal: number[] = [];
-  const fences = new Set<number>();
   const rows = new Set<number>();
   /** The points that the next one may stand next to, by indentation. */
   const open: Point[] = [];
@@ -51,27 +46,25 @@ export function linesOf(source: string): Lines {
     }
   };
   let offset = 0;
-  let code: string | null = null;
+  let isInCode = false;
   for (const [index, line] of lines.entries()) {
     const { depth, at } = quoted(line, depthBefore);
     const text = line.slice(at);
-    if (depth !== depthBefore) {
-      leave(0);
-      code = null;
-    }
-    depthBefore = depth;
-    if (code !== null) {
-      code = isClosing(text, code) ? null : code;
+    const isFence = text.includes("```");
+    if (isInCode) {
+      isInCode = !isFence;
     } else {
-      const fence = FENCE.exec(text);
+      if (depth !== depthBefore) {
+        leave(0);
+      }
+      depthBefore = depth;
       const point = POINT.exec(text);
       if (text.includes("|")) {
         rows.add(index + 1);
       }
-      if (fence && closing.has(index)) {
+      if (isFence) {
         leave(0);
-        code = fence[1] ?? "";
-        fences.add(index + 1);
+        isInCode = true;
       } else if (point) {
         const indent = point[1]?.length ?? 0;
         const kind = point[3] ?? point[2] ?? "";
@@ -98,7 +91,7 @@ export function linesOf(source: string): Lines {
     offset += line.length + 1;
   }
   leave(0);
-  return { literal, fences, rows };
+  return { literal, rows };
 }
 
 /** How many quotes a line stands in, and where its own text begins. */
@@ -120,34 +113,4 @@ function quoted(line: string, before: number): { readonly depth: number; readonl
 function signs(text: string, offset: number): readonly number[] {
   const sign = SIGN.exec(text);
   return sign ? [offset + sign[0].length - 1] : [];
-}
-
-function isClosing(line: string, fence: string): boolean {
-  const text = line.trim();
-  return text.length >= fence.length && /^`+$/.test(text) && /^ {0,3}`/.test(line);
-}
-
-/** The lines that begin code which ends further below, in the same quote. */
-function closingFences(lines: readonly string[]): ReadonlySet<number> {
-  const found = new Set<number>();
-  /** The longest fence below a line that could close one, in the quote of that depth. */
-  let longest = 0;
-  let depthBelow = 0;
-  for (let index = lines.length - 1; index >= 0; index--) {
-    const line = lines[index] ?? "";
-    const { depth, at } = quoted(line, MAX_DEPTH);
-    if (depth !== depthBelow) {
-      longest = 0;
-      depthBelow = depth;
-    }
-    const text = line.slice(at);
-    const fence = FENCE.exec(text)?.[1]?.length ?? 0;
-    if (fence > 0 && fence <= longest) {
-      found.add(index);
-    }
-    if (isClosing(text, "```")) {
-      longest = Math.max(longest, text.trim().length);
-    }
-  }
-  return found;
 }

@@ -1,5 +1,4 @@
 import { JOINED } from "./scripts";
-import type { Range } from "./tree";
 
 const SCHEMES = new Set(["http:", "https:", "mailto:", "tel:"]);
 
@@ -15,47 +14,65 @@ export function safeHref(address: string): string | null {
   }
 }
 
-const START =
-  /(?<![A-Za-z0-9])(?:https?:\/\/(?=[^\s/?#])|mailto:(?=[^\s@]+@[^\s@])|tel:(?=\+?[\d(]))/giu;
-/** White space, quotes, brackets of other kinds, and what ends a Japanese or Chinese sentence. */
-const ENDS =
-  /[\s<>"`|\\^{}“”„«»｀（）「」『』【】〔〕〈〉《》｛｝［］、。，．！？；：…・～〜\p{Cc}]/u;
-const MAX_LENGTH = 2000;
+/** The part of a URL that `urlEnd` does not read: its scheme and any user name and password. */
+const SCHEME =
+  /(?<![a-z0-9])([a-z][a-z0-9]*:\/\/(?:[\w.%-]*:[\w.~%!$&*+=-]*@)?|mailto:[\w.+%-]+@|tel:\+?(?=\d))/;
+const EMAIL = /(?<![\w.@+-])[a-z0-9][\w.+-]*(?<![.-])@[a-z0-9-]+\.[a-z0-9.-]*[a-z0-9]/;
+const WITHOUT_SCHEME =
+  /(?<![\w.@+-])[a-z0-9][a-z0-9.-]*\.[a-z]{2,}(?::\d+)?\/[\w./@:%?=&#~+-]*(?<![.:?~_])/;
+const PACKAGE = /(?<![a-z0-9])@[a-z0-9][\w.-]*\/[a-z0-9][\w./@-]*(?<![._])/;
 
-/** The addresses that stand in a text as they are. */
-export function addressesIn(source: string): readonly Range[] {
-  const found: Range[] = [];
-  START.lastIndex = 0;
-  for (let start = START.exec(source); start; start = START.exec(source)) {
-    const from = start.index;
-    const begin = from + start[0].length;
-    const to = trimmed(source, begin, endOf(source, begin));
-    if (to > begin && safeHref(source.slice(from, to)) !== null) {
-      found.push({ from, to });
-      START.lastIndex = to;
-    }
-  }
-  return found;
+/** Matches the start of a URL as group 1, or the whole of any other address. */
+export const ADDRESS_START = new RegExp(
+  [SCHEME, EMAIL, WITHOUT_SCHEME, PACKAGE].map(({ source }) => source).join("|"),
+  "gi",
+);
+
+/** White space, quotes, brackets of other kinds, and what ends a Japanese or Chinese sentence. */
+const ENDS = /[\s<>`\\“”„«»｀（）「」『』【】〔〕〈〉《》｛｝［］、。，．！？；：…・～〜\p{Cc}]/u;
+const ENDS_HOST = /[()*~,;!$&=+|^{"']/;
+/** The end of a link's label, the next URL of a list, or a caret that belongs to a face. */
+const ENDS_BEFORE = /^(?:\]\(|[,;|]https?:\/\/|\(\^|\^(?![a-z0-9%(]))/i;
+
+interface Context {
+  /** In a table row and in `<url|label>`. */
+  readonly endsAtPipe: boolean;
+  /** Whether a final underscore can close emphasis. */
+  readonly mayBeEmphasized: boolean;
+}
+
+/** Returns the end of a URL whose host starts at `begin`. */
+export function urlEnd(source: string, begin: number, context: Context): number {
+  return trimmed(source, begin, endOf(source, begin, context), context);
 }
 
 /** Where an address ends, which is also where Japanese goes on straight after it. */
-function endOf(source: string, begin: number): number {
+function endOf(source: string, begin: number, { endsAtPipe }: Context): number {
   let end = begin;
   /** The parts of the path so far; 0 is the host. */
   let depth = 0;
   /** Whether what stands between two signs began with such a letter, as in `/wiki/日本語`. */
   let joinedPart = false;
   let partBegins = true;
+  let parentheses = 0;
+  /** Open square and curly brackets. Quotes inside of brackets belong to the URL. */
   let brackets = 0;
-  for (const char of source.slice(begin, begin + MAX_LENGTH)) {
+  /** Inside of a quoted value, as in `?q="seed"`. */
+  let isQuoted = false;
+  for (const char of source.slice(begin)) {
     const rest = source.slice(end, end + 48);
+    const isNested = parentheses + brackets > 0;
+    const precedesWord = /^.[A-Za-z0-9]/.test(rest);
     if (
       ENDS.test(char) ||
       char === "を" ||
-      (char === "'" && !(depth > 0 && /^'[A-Za-z0-9]/.test(rest))) ||
-      (depth === 0 && /[()*~,;!$&=+]/.test(char)) ||
-      (char === ")" && brackets === 0) ||
-      /^(?:\]\(|[,;]https?:\/\/)/i.test(rest)
+      (depth === 0 && ENDS_HOST.test(char)) ||
+      (char === "'" && !isNested && !precedesWord) ||
+      (char === '"' && !isNested && !isQuoted && !(source[end - 1] === "=" && precedesWord)) ||
+      (char === ")" && parentheses === 0) ||
+      (char === "}" && brackets === 0) ||
+      (char === "|" && endsAtPipe) ||
+      ENDS_BEFORE.test(rest)
     ) {
       break;
     }
@@ -70,7 +87,9 @@ function endOf(source: string, begin: number): number {
     if (/[/?#]/.test(char)) {
       depth++;
     }
-    brackets += char === "(" ? 1 : char === ")" ? -1 : 0;
+    parentheses += char === "(" ? 1 : char === ")" ? -1 : 0;
+    brackets += /[[{]/.test(char) ? 1 : /[\]}]/.test(char) && brackets > 0 ? -1 : 0;
+    isQuoted = isQuoted !== (char === '"');
     joinedPart &&= char !== ")";
     partBegins = char === "(" ? partBegins : /[/.=?&#_+~-]/.test(char);
     end += char.length;
@@ -90,7 +109,12 @@ function beginsPart(rest: string, depth: number): boolean {
 }
 
 /** Without the punctuation of the sentence around it; a bracket stays where its opening one is. */
-function trimmed(source: string, begin: number, found: number): number {
+function trimmed(
+  source: string,
+  begin: number,
+  found: number,
+  { mayBeEmphasized }: Context,
+): number {
   let end = found;
   const open = { ")": 0, "]": 0 };
   for (const char of source.slice(begin, end)) {
@@ -101,7 +125,7 @@ function trimmed(source: string, begin: number, found: number): number {
     const last = source[end - 1] ?? "";
     if ((last === ")" || last === "]") && open[last] < 0) {
       open[last]++;
-    } else if (!/[.,;:!?*_~'([]/.test(last)) {
+    } else if (last === "_" ? !mayBeEmphasized : !/[.,;:!?*~'([{|]/.test(last)) {
       break;
     }
   }

@@ -59,7 +59,7 @@ describe("safety", () => {
       "|",
     ),
     "a|b\n-|-\n",
-  ])("shouldTakeNoLongerThanAMomentFor 4000 times %j", (piece) => {
+  ])("shouldTakeNoLongerThanAMomentFor 4000 times %j", { tags: "long" }, (piece) => {
     const source = piece.repeat(4000);
     const start = performance.now();
     parse(source);

@@ -26,6 +26,15 @@ export function withNames(
         case "break":
         case "name":
           return [node];
+        case "link": {
+          // Messages of earlier releases have mentions inside of addresses.
+          const children = inline(node.children);
+          if (node.isBare) {
+            return [node];
+          }
+          split(node.href, named, seen);
+          return [{ ...node, children }];
+        }
         default:
           return [{ ...node, children: inline(node.children) }];
       }

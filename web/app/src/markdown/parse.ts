@@ -1,5 +1,7 @@
+import type { Mention, User } from "@kodama/client";
 import { useSyncExternalStore } from "react";
-import type { Block, Inline, Reading } from "./tree";
+import { withNames } from "./names";
+import type { Block, Inline, Range, Reading } from "./tree";
 
 export { safeHref } from "./links";
 
@@ -43,6 +45,22 @@ export function waits(source: string): boolean {
   return reader === undefined && SIGNS.test(source);
 }
 
+/**
+ * Returns a test for whether an offset is plain text according to `tokenize`, and not code or an address.
+ * The test fails for a text that needs the parser until the parser has loaded; see `useReader`.
+ */
+export function plainTextTest(text: string, isTyping = false): (at: number) => boolean {
+  let spans: readonly Range[] | undefined;
+  return (at) => {
+    spans ??= reader?.tokenize(text, isTyping);
+    if (!spans && /[`/]/.test(text)) {
+      void loadReader();
+      return false;
+    }
+    return !spans?.some(({ from, to }) => from <= at && at < to);
+  };
+}
+
 /** What a text means; as long as the parser is not there, it is shown as it was typed. */
 export function readingOf(typed: string): Reading {
   if (SIGNS.test(typed)) {
@@ -80,47 +98,46 @@ function asTyped(source: string): Reading {
   };
 }
 
-/** The text alone on one line, for lists and notifications. */
-export function plainText(source: string): string {
-  return parse(source).map(ofBlock).join(" ").replace(/\s+/g, " ").trim();
+/** Returns the text on one line, without formatting and with the display names of mentioned users. */
+export function plainText(
+  source: string,
+  mentions: readonly Mention[] = [],
+  people?: ReadonlyMap<string | null, User>,
+): string {
+  const ofBlocks = (blocks: readonly Block[]): string => blocks.map(ofBlock).join(" ");
+  const ofBlock = (block: Block): string => {
+    switch (block.kind) {
+      case "paragraph":
+        return ofInline(block.children);
+      case "code":
+        return block.text;
+      case "quote":
+        return ofBlocks(block.children);
+      case "list":
+        return block.items
+          .map(({ marker, children }) => `${marker} ${ofBlocks(children)}`)
+          .join(" ");
+      case "table":
+        return block.rows.flat().map(ofInline).join(" ");
+    }
+  };
+  const ofInline = (nodes: readonly Inline[]): string =>
+    nodes
+      .map((node) => {
+        const user = node.kind === "name" && people?.get(node.userId);
+        if (user) {
+          return `@${user.displayName}`;
+        }
+        return "text" in node ? node.text : "children" in node ? ofInline(node.children) : " ";
+      })
+      .join("");
+  return ofBlocks(withNames(parse(source), source, mentions))
+    .replace(/\s+/g, " ")
+    .trim();
 }
 
-/** The same for what shows it: drawn anew as soon as the parser is there. */
-export function usePlainText(source: string): string {
+/** Like `plainText`, and renders again once the parser has loaded. */
+export function usePlainText(...args: Parameters<typeof plainText>): string {
   useReader();
-  return plainText(source);
-}
-
-function ofBlock(block: Block): string {
-  switch (block.kind) {
-    case "paragraph":
-      return ofInline(block.children);
-    case "code":
-      return block.text;
-    case "quote":
-      return block.children.map(ofBlock).join(" ");
-    case "list":
-      return block.items
-        .map(({ marker, children }) => `${marker} ${children.map(ofBlock).join(" ")}`)
-        .join(" ");
-    case "table":
-      return block.rows.map((row) => row.map(ofInline).join(" ")).join(" ");
-  }
-}
-
-function ofInline(nodes: readonly Inline[]): string {
-  return nodes
-    .map((node) => {
-      switch (node.kind) {
-        case "text":
-        case "name":
-        case "code":
-          return node.text;
-        case "break":
-          return " ";
-        default:
-          return ofInline(node.children);
-      }
-    })
-    .join("");
+  return plainText(...args);
 }

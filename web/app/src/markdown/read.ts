@@ -3,10 +3,14 @@ import { codeFenced } from "micromark-core-commonmark";
 import { gfmTable } from "micromark-extension-gfm-table";
 import type { Construct, Event, Extension, State, Token } from "micromark-util-types";
 import { linesOf } from "./blocks";
+import type { CodeSpan } from "./code";
 import { emphasisIn, THING } from "./emphasis";
-import { addressesIn, safeHref } from "./links";
-import { literalTicks } from "./ticks";
+import { safeHref } from "./links";
+import { inlineContent, maskCode } from "./mask";
+import { tokenize } from "./tokenize";
 import type { Align, Block, Inline, Item, Marks, Range, Reading } from "./tree";
+
+export { tokenize };
 
 /**
  * Reads a text with the Markdown of GitHub, as far as people write it in a chat: emphasis, code, links,
@@ -111,14 +115,26 @@ class Reader {
   readonly #source: string;
   /** Backslashes that are not shown. */
   readonly #escapes: Set<number>;
-  readonly #addresses: readonly Range[];
+  /** By offset. */
+  readonly #codeSpans = new Map<number, CodeSpan>();
+  /** The addresses that become links. */
+  readonly #addresses: Range[] = [];
   readonly #shown: Range[] = [];
   readonly #marks: Marks[] = [];
 
   constructor(source: string, escapes: Set<number>) {
     this.#source = source;
     this.#escapes = escapes;
-    this.#addresses = addressesIn(source);
+    for (const span of tokenize(source)) {
+      if (span.kind === "code") {
+        this.#codeSpans.set(span.from, span);
+        for (let at = span.from; at < span.to; at++) {
+          escapes.delete(at);
+        }
+      } else if (safeHref(this.#cut(span)) !== null) {
+        this.#addresses.push(span);
+      }
+    }
   }
 
   read(): Reading {
@@ -127,15 +143,15 @@ class Reader {
 
   #nodes(): readonly Node[] {
     const source = this.#source;
-    const { literal, fences, rows } = linesOf(source);
-    let given = source.split("");
+    let given = maskCode(source, [...this.#codeSpans.values()]).split("");
     for (const at of this.#escapes) {
       given.fill("x", at, at + 2);
     }
     for (const { from, to } of this.#addresses) {
       given.fill("x", from, to);
     }
-    for (const at of [...literal, ...literalTicks(source)]) {
+    const { literal, rows } = linesOf(given.join(""));
+    for (const at of literal) {
       given[at] = "x";
     }
     if (!NAMED.test(source)) {
@@ -150,7 +166,7 @@ class Reader {
       return linesAsTheyAre(source);
     }
     const flow = {
-      96: onLines(codeFenced, "code", fences),
+      96: { ...codeFenced, name: "code" },
       null: [ENDS_WITH_ITS_LINES, onLines(TABLE, "table", rows)],
     };
     const events = postprocess(
@@ -287,9 +303,9 @@ class Reader {
         { kind: "break", from: to - 1, to },
       ];
     }
-    if (type === "codeText") {
-      const parts = children.filter((child) => CODE.has(child.type)).map(visible);
-      return [{ kind: "code", from, to, parts }];
+    const code = type === "codeText" ? this.#codeSpans.get(from) : undefined;
+    if (code) {
+      return [{ kind: "code", from, to, parts: inlineContent(this.#source, code) }];
     }
     if (type === "link") {
       const link = this.#link(node);
@@ -342,7 +358,9 @@ class Reader {
         take: () => {
           const text = this.#show([{ from, to }]);
           const href = safeHref(text) ?? "";
-          frames.at(-1)?.push({ kind: "link", href, children: [{ kind: "text", text }] });
+          frames
+            .at(-1)
+            ?.push({ kind: "link", href, isBare: true, children: [{ kind: "text", text }] });
         },
       })),
     ].sort((a, b) => a.from - b.from);
@@ -350,7 +368,7 @@ class Reader {
     const write = (from: number, to: number) => {
       for (let at = from; at < to; ) {
         while ((steps[next]?.from ?? to) < at) {
-          next++; // An address within code.
+          next++; // An address within a link.
         }
         const step = steps[next];
         const end = Math.min(to, step?.from ?? to);
@@ -443,7 +461,7 @@ class Reader {
 
 /** What belongs to the quote or list around a line, not to the line. */
 const PREFIXES = new Set(["blockQuotePrefix", "listItemIndent", "listItemPrefix"]);
-const CODE = new Set(["codeFlowValue", "codeTextData", "lineEnding"]);
+const CODE = new Set(["codeFlowValue", "lineEnding"]);
 const CELL = new Set(["tableHeader", "tableData"]);
 
 /** A line break is one character, whatever of the next line was found to belong to it. */

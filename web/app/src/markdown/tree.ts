@@ -6,7 +6,13 @@ export type Inline =
   | { readonly kind: "name"; readonly text: string; readonly userId: string | null }
   | { readonly kind: "code"; readonly text: string }
   | { readonly kind: "strong" | "emphasis" | "strike"; readonly children: readonly Inline[] }
-  | { readonly kind: "link"; readonly href: string; readonly children: readonly Inline[] };
+  | {
+      readonly kind: "link";
+      readonly href: string;
+      /** Whether the text is the address itself, not a label. */
+      readonly isBare?: true;
+      readonly children: readonly Inline[];
+    };
 
 export type Block =
   | { readonly kind: "paragraph"; readonly children: readonly Inline[] }

@@ -4,10 +4,17 @@ import { cx } from "./classes";
 const END = 11;
 const WIDE =
   /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\u{1f300}-\u{1faff}]/u;
+const RIGHT_TO_LEFT =
+  /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 const letters = new Intl.Segmenter();
 
 /** A name up to where it may be cut, and its end, which says which version and what kind of file it is. */
 export function ends(name: string): readonly [string, string] {
+  if (RIGHT_TO_LEFT.test(name)) {
+    // A split inside a right-to-left word would swap its halves.
+    const from = name.search(/(\.[^.]{1,10})?$/u);
+    return [name.slice(0, from), name.slice(from)];
+  }
   const all = [...letters.segment(name)];
   let width = 0;
   for (const { index, segment } of all.reverse()) {
@@ -20,7 +27,12 @@ export function ends(name: string): readonly [string, string] {
   return [name, ""];
 }
 
-/** The name of a file; where there is no room for all of it, its middle is left out. */
+/** Removes the bidi controls with which a name could disguise its extension. */
+export function plainName(name: string): string {
+  return name.replace(/\p{Bidi_Control}/gu, "");
+}
+
+/** A file name that loses its middle if it does not fit. The extension is always on the right. */
 export function FileName({
   name,
   className,
@@ -28,10 +40,17 @@ export function FileName({
   readonly name: string;
   readonly className?: string;
 }) {
-  const [start, end] = ends(name);
+  const [start, end] = ends(plainName(name));
   return (
-    <bdi translate="no" title={name} className={cx("flex min-w-0 whitespace-pre", className)}>
-      <span className="truncate">{start}</span>
+    <bdi
+      dir="ltr"
+      translate="no"
+      title={start + end}
+      className={cx("flex min-w-0 whitespace-pre", className)}
+    >
+      <span dir="auto" className="truncate">
+        {start}
+      </span>
       {end && <span className="shrink-0">{end}</span>}
     </bdi>
   );

@@ -1,6 +1,7 @@
 import { fireEvent, render, screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it, vi } from "vitest";
+import { until } from "../../test/until";
 import { CHOICE, READING, useChoices } from "./choices";
 
 function Switcher({
@@ -68,7 +69,7 @@ describe("useChoices", () => {
     await userEvent.type(screen.getByRole("searchbox"), "ben{Enter}");
     expect(onChoose).not.toHaveBeenCalled();
     view.rerender(<Switcher names={["Ben"]} onChoose={onChoose} />);
-    await vi.waitFor(() => expect(onChoose).toHaveBeenCalledExactlyOnceWith("Ben"));
+    await until(() => expect(onChoose).toHaveBeenCalledExactlyOnceWith("Ben"));
   });
 
   it("shouldLeaveTheKeysOfACompositionAlone", async () => {

@@ -1,6 +1,7 @@
 /** Two letters of a name in a script with words, one character of any other; never half of one. */
 export function initials(name: string): string {
   const words = name
+    .replace(/ \(@.*/, "") // The username that follows an ambiguous name.
     .trim()
     .split(/[\s._-]+/u)
     .filter(Boolean);

@@ -1,19 +1,42 @@
-import { type ComponentType, createElement, lazy, useLayoutEffect, useState } from "react";
+import {
+  type ComponentType,
+  createElement,
+  lazy,
+  Suspense,
+  useLayoutEffect,
+  useState,
+} from "react";
+import { BASE } from "../browser/base";
 import { remember, remembered } from "../browser/storage";
 import { learnMore } from "../i18n/i18n";
+import { Unavailable, UnavailableDialog, useFailedLoads } from "./Loading";
 
 const KEY = "kodama.reloaded";
 const ONCE_MS = 60_000;
 const PAUSE_MS = 3_000;
 
 /**
- * A part of the page that is loaded when it is first shown. Where that fails it waits for the server,
- * and then the page begins anew: a browser does not ask twice for the same part, and a server that has
- * been brought up to date since has other ones.
+ * A component that is loaded when it is first rendered. If that fails, it stays suspended and appears
+ * once the server can be reached. Meanwhile a `Loading` fallback explains the failure, and a component
+ * with an `onClose` property is replaced by a dialog that does so.
  */
 // biome-ignore lint/suspicious/noExplicitAny: React's own bound; the properties stay those of the part
 export function later<T extends ComponentType<any>>(load: () => Promise<{ readonly default: T }>) {
-  return lazy(() => withTexts(load)().catch(beginAnew));
+  const loadAll = withTexts(load);
+  return lazy(() =>
+    loadAll().catch(() => {
+      const retried = retry(loadAll);
+      const Part = lazy<ComponentType<object>>(() => retried);
+      // biome-ignore lint/correctness/noComponentHookFactories: made at most once for each `later`
+      const Waiting = (props: { readonly onClose?: () => void }) => {
+        const part = createElement(Part, props);
+        return props.onClose
+          ? createElement(Suspense, { fallback: createElement(UnavailableDialog, props) }, part)
+          : part;
+      };
+      return { default: Waiting as T };
+    }),
+  );
 }
 
 /** Loads a part of the page together with the texts that the page does not begin with. */
@@ -25,50 +48,63 @@ export function withTexts<T>(load: () => Promise<T>): () => Promise<T> {
 }
 
 /**
- * The same for what fills the page, with nothing in its place until it is there. It is no matter for a
- * `Suspense`: what comes within 300 ms after one has put something in its place, React holds back till then.
+ * Like `later`, for a component that fills the window. It renders nothing while it loads and does not
+ * suspend, because React delays content that arrives within 300 ms of a fallback. `onClose` leaves a
+ * page that cannot be loaded.
  */
 export function soon<P extends object>(
   load: () => Promise<{ readonly default: ComponentType<P> }>,
+  onClose?: () => void,
 ): ComponentType<P> {
   let loaded: ComponentType<P> | undefined;
   // biome-ignore lint/correctness/noComponentHookFactories: made once for each page, as `lazy` does
   return function Soon(props: P) {
     const [Page, setPage] = useState(() => loaded);
     useLayoutEffect(() => {
-      load()
-        .catch(beginAnew)
+      void load()
+        .catch(() => {
+          setPage(() => () => createElement(Unavailable, { onClose }));
+          return retry(load);
+        })
         .then((module) => {
           loaded = module.default;
           setPage(() => module.default);
-        })
-        .catch((failure: unknown) =>
-          setPage(() => {
-            throw failure; // to whoever shows what has crashed
-          }),
-        );
+        });
     }, []);
     return Page ? createElement(Page, props) : null;
   };
 }
 
-async function beginAnew(failure: unknown): Promise<never> {
-  while (!(await serverAnswers())) {
+/** Repeats a failed load until it succeeds. */
+async function retry<T>(load: () => Promise<T>): Promise<T> {
+  const count = (change: number) =>
+    useFailedLoads.setState(({ count }) => ({ count: count + change, needsReload: false }));
+  count(1);
+  for (;;) {
+    const answer = await fetch(`${BASE}/`, { cache: "no-store" }).catch(() => undefined);
+    const loaded = answer?.ok && (await load().catch(reload));
+    if (loaded) {
+      count(-1);
+      return loaded;
+    }
     await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
   }
-  const before = Number(remembered(KEY, "sessionStorage") ?? 0);
-  if (Date.now() - before < ONCE_MS) {
-    throw failure;
-  }
-  remember(KEY, String(Date.now()), "sessionStorage");
-  location.reload();
-  return await new Promise<never>(() => undefined);
 }
 
-async function serverAnswers(): Promise<boolean> {
-  try {
-    return (await fetch("/", { cache: "no-store" })).ok;
-  } catch {
-    return false;
+/**
+ * The server answers but the load fails again: it has been upgraded and has other files, or the browser
+ * caches failed imports. Only a reload helps. It is left to the user if it has just been tried, or if a
+ * form holds text. Message drafts are stored and survive it.
+ */
+function reload(): undefined {
+  const fields = document.querySelectorAll<HTMLInputElement>(
+    "input:read-write, [role=dialog] textarea",
+  );
+  const last = Number(remembered(KEY, "sessionStorage"));
+  if (Date.now() - last < ONCE_MS || [...fields].some(({ value }) => value)) {
+    useFailedLoads.setState({ needsReload: true });
+  } else {
+    remember(KEY, String(Date.now()), "sessionStorage");
+    location.reload();
   }
 }

@@ -41,8 +41,10 @@ export function Announcer({
   }, [status, messages, hasAfter, client]);
   return (
     <div aria-live="polite" aria-relevant="additions" className="sr-only">
-      {spoken.map(({ seq, userId, content }) => (
-        <p key={seq}>{`${people.get(userId)?.displayName ?? ""}: ${plainText(content)}`}</p>
+      {spoken.map(({ seq, userId, content, mentions }) => (
+        <p
+          key={seq}
+        >{`${people.get(userId)?.displayName ?? ""}: ${plainText(content, mentions, people)}`}</p>
       ))}
       {told?.map(({ number, text }) => (
         <p key={number}>{plainText(text)}</p>

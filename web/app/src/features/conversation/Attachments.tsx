@@ -1,88 +1,79 @@
 import type { Attachment } from "@kodama/client";
-import { Download, FileText } from "lucide-react";
 import { Suspense, useState } from "react";
-import { useFileLink } from "../../chat/fileLinks";
+import { FileAnchor } from "../../chat/FileAnchor";
+import { FileImage } from "../../chat/FileImage";
+import { useFileSource } from "../../chat/useFileSource";
 import { useT } from "../../i18n/i18n";
-import { useSize } from "../../i18n/size";
 import { cx } from "../../ui/classes";
-import { FileName } from "../../ui/FileName";
 import { later } from "../../ui/later";
+import { FileCard } from "./FileCard";
+import { largest, sources } from "./imageSources";
+import { Player } from "./Player";
 import {
   columnsFor,
   isDocument,
   isPicture,
-  largest,
+  MIN_SIDE,
   pageSize,
   pictureSize,
-  sources,
   WIDTH,
 } from "./pictureSize";
 
 const Viewer = later(() => import("./Viewer"));
 
+const FRAME = "max-w-full overflow-hidden rounded-lg border border-line";
+
 /**
- * The files of a message: pictures and films as they are, several pictures in rows, documents by their first
- * page, the rest by name.
+ * The files of a message: images, players, the first page of a PDF, and a card for every other file.
+ * Several images form a grid of squares.
  */
 export default function Attachments({ files }: { readonly files: readonly Attachment[] }) {
   const [shown, setShown] = useState<Attachment | null>(null);
-  const pictures = files.filter(isPicture);
-  const isGallery = pictures.length > 1;
-  const below = isGallery ? files.filter((file) => !isPicture(file)) : files;
+  const tiles = files.filter(isTile);
+  const isGallery = tiles.length > 1;
+  const below = isGallery ? files.filter((file) => !isTile(file)) : files;
   return (
     <>
-      {isGallery && <Gallery pictures={pictures} onShow={setShown} />}
+      {isGallery && (
+        <ul
+          className="grid max-w-full gap-2 pt-2"
+          style={{
+            width: WIDTH,
+            gridTemplateColumns: `repeat(${columnsFor(tiles.length)}, minmax(0, 1fr))`,
+          }}
+        >
+          {tiles.map((file) => (
+            <Picture key={file.fileId} file={file} isSquare onShow={setShown} />
+          ))}
+        </ul>
+      )}
       <ul className="flex flex-col items-start gap-2 pt-2 empty:hidden">
-        {below.map((file) => (
-          <li key={file.fileId} className="max-w-full">
-            {isPicture(file) ? (
-              <Picture file={file} onShow={() => setShown(file)} />
-            ) : file.contentType.startsWith("video/") ? (
-              <Film file={file} />
-            ) : file.contentType.startsWith("audio/") ? (
-              <Sound file={file} />
-            ) : isDocument(file) ? (
-              <Document file={file} />
-            ) : (
-              <Named file={file} />
-            )}
-          </li>
-        ))}
+        {below.map((file) =>
+          isPicture(file) ? (
+            <Picture key={file.fileId} file={file} onShow={setShown} />
+          ) : (
+            <li key={file.fileId} className="max-w-full">
+              {/^(video|audio)\//.test(file.contentType) ? (
+                <Player file={file} />
+              ) : isDocument(file) ? (
+                <Document file={file} />
+              ) : (
+                <FileCard file={file} />
+              )}
+            </li>
+          ),
+        )}
       </ul>
       {shown && (
         <Suspense>
-          <Viewer pictures={pictures} first={shown} onClose={() => setShown(null)} />
+          <Viewer pictures={files.filter(isPicture)} first={shown} onClose={() => setShown(null)} />
         </Suspense>
       )}
     </>
   );
 }
 
-/** Several pictures in rows of squares, which show the middle of each. */
-function Gallery({
-  pictures,
-  onShow,
-}: {
-  readonly pictures: readonly Attachment[];
-  readonly onShow: (file: Attachment) => void;
-}) {
-  return (
-    <ul
-      className="grid max-w-full gap-2 pt-2"
-      style={{
-        width: WIDTH,
-        gridTemplateColumns: `repeat(${columnsFor(pictures.length)}, minmax(0, 1fr))`,
-      }}
-    >
-      {pictures.map((file) => (
-        <li key={file.fileId}>
-          <Picture file={file} isSquare onShow={() => onShow(file)} />
-        </li>
-      ))}
-    </ul>
-  );
-}
-
+/** A thumbnail that opens the viewer. An image that fails or is too thin to recognize has a card. */
 function Picture({
   file,
   isSquare = false,
@@ -90,126 +81,73 @@ function Picture({
 }: {
   readonly file: Attachment;
   readonly isSquare?: boolean;
-  readonly onShow: () => void;
+  readonly onShow: (file: Attachment) => void;
 }) {
   const t = useT();
-  const { url, again } = useFileLink(file.fileId);
+  const source = useFileSource(file.fileId);
+  const { hasFailed } = source;
   const size = isSquare ? null : pictureSize(file);
   return (
-    <button
-      type="button"
-      onClick={onShow}
-      aria-label={t("file.show", { name: file.name })}
-      className="block max-w-full overflow-hidden rounded-lg border border-line bg-wash"
-      style={
-        size
-          ? { width: size.width, aspectRatio: `${size.width} / ${size.height}` }
-          : { width: "100%", aspectRatio: 1 }
-      }
-    >
-      {url && (
-        <img
-          src={largest(file, url)}
-          {...sources(file, url)}
-          alt=""
-          loading="lazy"
-          decoding="async"
-          onError={again}
-          className={cx("size-full", isSquare ? "object-cover" : "object-contain")}
+    <li className={cx("flex max-w-full flex-col gap-2", hasFailed && "col-span-full")}>
+      <button
+        type="button"
+        hidden={hasFailed}
+        onClick={() => onShow(file)}
+        aria-label={t("file.show", { name: file.name })}
+        className={cx(FRAME, "bg-wash")}
+        style={
+          size
+            ? { width: size.width, aspectRatio: `${size.width} / ${size.height}` }
+            : { width: "100%", aspectRatio: 1 }
+        }
+      >
+        <FileImage
+          source={source}
+          // The server has decoded every image that has a thumbnail. It needs an optional program for AVIF.
+          verifies={file.preview === undefined && file.contentType !== "image/avif"}
+          sources={(url) => ({ ...sources(file, url), src: largest(file, url) })}
+          className={cx("size-full object-cover", isSliver(file) && "object-top-left")}
         />
+      </button>
+      {(hasFailed || isSliver(file)) && (
+        <FileCard file={file} problem={hasFailed && t("file.noPreview")} />
       )}
-    </button>
+    </li>
   );
 }
 
-function Film({ file }: { readonly file: Attachment }) {
-  const { url, again } = useFileLink(file.fileId);
-  const size = pictureSize(file);
-  return (
-    // biome-ignore lint/a11y/useMediaCaption: whoever sent it had none
-    <video
-      src={url}
-      controls
-      preload="metadata"
-      aria-label={file.name}
-      onError={again}
-      width={size?.width ?? 360}
-      height={size?.height ?? 203}
-      className="max-w-full rounded-lg bg-black"
-    />
-  );
-}
-
-function Sound({ file }: { readonly file: Attachment }) {
-  const { url, again } = useFileLink(file.fileId);
-  return (
-    <figure className="flex flex-col gap-1">
-      <figcaption dir="auto" className="truncate text-fine text-ink-soft">
-        {file.name}
-      </figcaption>
-      {/* biome-ignore lint/a11y/useMediaCaption: whoever sent it had none */}
-      <audio src={url} controls preload="metadata" aria-label={file.name} onError={again} />
-    </figure>
-  );
-}
-
-/** Its first page, which opens it, above its name. */
+/** The first page of a PDF, which opens the file, above its card. */
 function Document({ file }: { readonly file: Attachment }) {
-  const t = useT();
-  const { url, again } = useFileLink(file.fileId);
+  const source = useFileSource(file.fileId);
   const { width, height } = pageSize(file);
   return (
-    <div
-      className="max-w-full overflow-hidden rounded-lg border border-line bg-raise"
-      style={{ width }}
-    >
-      <a
-        href={url}
-        target="_blank"
-        rel="noreferrer"
-        aria-label={t("file.open", { name: file.name })}
-        className="block border-b border-line bg-white"
-        style={{ height }}
-      >
-        {url && (
-          <img
-            src={`${url}&preview=${file.preview?.[0]}`}
-            alt=""
-            loading="lazy"
-            decoding="async"
-            onError={again}
+    <div className={cx(FRAME, "bg-raise")} style={{ width }}>
+      <div hidden={source.hasFailed}>
+        <FileAnchor
+          file={file}
+          opens
+          className="block w-full border-b border-line bg-white"
+          style={{ height }}
+        >
+          <FileImage
+            source={source}
+            sources={(url) => ({ src: `${url}&preview=${file.preview?.[0]}` })}
             className="size-full object-cover object-top"
           />
-        )}
-      </a>
-      <Named file={file} className="hover:bg-hover" />
+        </FileAnchor>
+      </div>
+      <FileCard file={file} isFooter />
     </div>
   );
 }
 
-function Named({
-  file,
-  className = "max-w-80 rounded-lg border border-line bg-raise hover:bg-hover",
-}: {
-  readonly file: Attachment;
-  readonly className?: string;
-}) {
-  const t = useT();
-  const size = useSize();
-  const { url } = useFileLink(file.fileId);
-  return (
-    <a
-      href={url}
-      download={file.name}
-      aria-label={t("file.save", { name: file.name })}
-      className={cx("flex min-h-12 items-center gap-2.5 px-3 py-1.5", className)}
-    >
-      <FileText size={20} aria-hidden="true" className="shrink-0 text-ink-soft" />
-      <span className="flex min-w-0 flex-1 flex-col leading-snug">
-        <FileName name={file.name} className="text-sm font-semibold" />
-        <span className="text-xs text-ink-soft">{size(file.size)}</span>
-      </span>
-      <Download size={16} aria-hidden="true" className="shrink-0 text-ink-faint" />
-    </a>
-  );
+/** Whether an image is so tiny, tall or wide that its thumbnail alone would not identify it. */
+function isSliver(file: Attachment): boolean {
+  const size = pictureSize(file);
+  return size?.width === MIN_SIDE || size?.height === MIN_SIDE;
+}
+
+/** Whether an image belongs in the grid of a message with several images. */
+function isTile(file: Attachment): boolean {
+  return isPicture(file) && !isSliver(file);
 }

@@ -1,4 +1,5 @@
 import type { Mention } from "@kodama/client";
+import { useMentioned } from "../../chat/preview";
 import { Markdown } from "../../markdown/Markdown";
 import { useReader } from "../../markdown/parse";
 import { cx } from "../../ui/classes";
@@ -16,6 +17,7 @@ export function Body({
   readonly mentions?: readonly Mention[] | undefined;
   readonly className: string;
 }) {
+  useMentioned(mentions);
   return (
     <div
       ref={useHug(content, useReader())}

@@ -2,6 +2,7 @@ import { Smile } from "lucide-react";
 import { Suspense } from "react";
 import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
+import { Loading } from "../../ui/Loading";
 import { later } from "../../ui/later";
 import { Popover } from "../../ui/Popover";
 
@@ -22,7 +23,7 @@ export function ComposerEmoji({ onChoose }: { readonly onChoose: (text: string) 
       className="w-84 rounded-2xl p-2.5"
     >
       {(close) => (
-        <Suspense>
+        <Suspense fallback={<Loading />}>
           <EmojiPanel
             onChoose={(text) => {
               close();

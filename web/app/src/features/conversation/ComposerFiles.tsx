@@ -4,7 +4,7 @@ import type { Upload } from "../../chat/parcel";
 import { useT } from "../../i18n/i18n";
 import { useSize } from "../../i18n/size";
 import { IconButton } from "../../ui/Button";
-import { FileName } from "../../ui/FileName";
+import { FileName, plainName } from "../../ui/FileName";
 
 /** The files that go out with what is written, each with how far it is. */
 export default function ComposerFiles({
@@ -51,7 +51,10 @@ function File({ upload, onRemove }: { readonly upload: Upload; readonly onRemove
           <span className="text-ink-soft">{t("composer.file.fleeting")}</span>
         )}
       </span>
-      <IconButton label={t("composer.file.remove", { name: file.name })} onClick={onRemove}>
+      <IconButton
+        label={t("composer.file.remove", { name: plainName(file.name) })}
+        onClick={onRemove}
+      >
         <X size={16} aria-hidden="true" />
       </IconButton>
       {!attachment && !trouble && (
@@ -76,5 +79,14 @@ function Look({ file }: { readonly file: Upload["file"] }) {
     setUrl(made);
     return () => URL.revokeObjectURL(made);
   }, [file]);
-  return url ? <img src={url} alt="" className="size-full object-cover" /> : <FileText size={18} />;
+  return url ? (
+    <img
+      src={url}
+      alt=""
+      onError={() => setUrl(null)}
+      className="checkerboard size-full object-cover"
+    />
+  ) : (
+    <FileText size={18} />
+  );
 }

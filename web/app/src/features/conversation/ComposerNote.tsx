@@ -1,6 +1,7 @@
 import { prefer } from "../../chat/preferences";
 import { useT } from "../../i18n/i18n";
 import { cx } from "../../ui/classes";
+import { useEnterSends } from "./enter";
 
 /** From here on it is told how many characters are left. */
 const WARN_BELOW = 200;
@@ -11,18 +12,17 @@ export function ComposerNote({
   trouble,
   progress,
   left,
-  enterSends,
 }: {
   readonly id: string;
   /** Why something was not taken. */
   readonly trouble: string | null;
   /** What it waits for, or will do instead of going as a message. */
-  readonly progress: string | undefined;
+  readonly progress?: string | undefined;
   /** How many characters there is room for. */
   readonly left: number;
-  readonly enterSends: boolean;
 }) {
   const t = useT();
+  const enterSends = useEnterSends();
   const isWrong = trouble !== null || left < 0;
   const isTold = isWrong || progress !== undefined || left <= WARN_BELOW;
   return (

@@ -1,4 +1,5 @@
 import type { RoomCommand } from "@kodama/client";
+import { useLayoutEffect, useRef } from "react";
 import { EmojiSign } from "../../chat/EmojiSign";
 import { BotMark } from "../../chat/StatusSign";
 import { type Translate, useLanguage, useT } from "../../i18n/i18n";
@@ -18,8 +19,11 @@ export default function ComposerSuggestions({
   readonly othersCount: number;
 }) {
   const t = useT();
+  const list = useRef<HTMLUListElement>(null);
+  useLayoutEffect(() => fitIntoLog(list.current));
   return (
     <ul
+      ref={list}
       id={id}
       // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a list of choices
       role="listbox"
@@ -50,6 +54,26 @@ export default function ComposerSuggestions({
       ))}
     </ul>
   );
+}
+
+/**
+ * The message list clips an editor's suggestions, so they open on the side with more space. Their row is
+ * raised above the following rows until the returned function is called.
+ */
+function fitIntoLog(list: HTMLElement | null): (() => void) | undefined {
+  const log = list?.closest("[role=log]")?.getBoundingClientRect();
+  const input = log && list?.parentElement?.getBoundingClientRect();
+  if (!list || !log || !input) {
+    return undefined;
+  }
+  const above = input.top - log.top;
+  const below = log.bottom - input.bottom;
+  list.style.top = below > above ? "calc(100% + 0.5rem)" : "";
+  list.style.bottom = below > above ? "auto" : "";
+  list.style.maxHeight = `clamp(3.5rem, ${Math.max(above, below)}px - 1rem, 22rem)`;
+  const row = list.closest<HTMLElement>("[data-index]");
+  row?.style.setProperty("z-index", "1");
+  return () => row?.style.removeProperty("z-index");
 }
 
 const LABELS = {

@@ -1,14 +1,13 @@
 import { isInRoom, type Room } from "@kodama/client";
-import { type ComponentType, useCallback, useEffect, useRef, useState } from "react";
+import { type ComponentType, Suspense, use, useCallback, useEffect, useState } from "react";
+import { CoveredContext } from "../../browser/page";
 import { navigate } from "../../browser/router";
-import { useAction } from "../../chat/action";
 import { useChat, useChatState } from "../../chat/context";
 import { GoContext } from "../../chat/going";
-import { useRoomTitle } from "../../chat/names";
-import { withRead } from "../../chat/rooms";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
-import { Empty, ErrorNotice } from "../../ui/Notice";
+import { later } from "../../ui/later";
+import { Empty } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
 import { Announcer } from "./Announcer";
 import { ArchivedNote } from "./ArchivedNote";
@@ -22,8 +21,11 @@ import {
   type RoomSlotProps,
 } from "./slots";
 import { TypingLine } from "./TypingLine";
-import type { Wanted } from "./useGoing";
+import { useWanted } from "./useGoing";
 import { useTimeline } from "./useTimeline";
+
+const DeliveryWarnings = later(() => import("./DeliveryWarnings"));
+const Invitation = later(() => import("./Invitation"));
 
 /** What other features bring along. */
 interface Slots {
@@ -95,43 +97,46 @@ function Conversation({
   const [wanted, setWanted] = useWanted(seq);
 
   useEffect(() => {
+    chat.reads.held.delete(roomId);
     void chat.members.load(roomId);
   }, [chat, roomId]);
 
-  const keepsUnread = useKeepsUnread(roomId);
+  // A link to a reply passes through its room, which must not be read on the way.
+  const [reached, setReached] = useState<number>();
+  const isPassing = seq !== undefined && seq !== reached;
+  if (isPassing && view.messages.some((message) => message.seq === seq)) {
+    setReached(seq);
+  }
+  const isCovered = use(CoveredContext) || isPassing;
+
   const onRead = useCallback(
     (seq: number) => {
-      if (keepsUnread.current) {
-        return;
+      if (!chat.reads.held.has(roomId)) {
+        chat.reads.room(roomId, seq);
+        onSeen(roomId);
       }
-      chat.client.read(roomId, seq);
-      onSeen(roomId);
-      chat.store.setState((state) => ({
-        rooms: withRead(
-          state.rooms,
-          { roomId, userId: chat.client.userId, seq },
-          chat.client.userId,
-        ),
-      }));
     },
-    [chat, roomId, onSeen, keepsUnread],
+    [chat, roomId, onSeen],
   );
   const onLoadBefore = useCallback(() => void timeline?.loadBefore(), [timeline]);
   const onLoadAfter = useCallback(() => void timeline?.loadAfter(), [timeline]);
   const onLoadNewest = useCallback(() => void timeline?.loadNewest(), [timeline]);
   const onLoadAround = useCallback(
-    async (seq: number) => {
-      await timeline?.loadAround(seq);
+    async (to: number) => {
+      await timeline?.loadAround(to);
       const { messages, error } = timeline?.get() ?? {};
-      const found = messages?.find((message) => message.seq === seq);
+      const found = messages?.find((message) => message.seq === to);
       if (found && !isInRoom(found)) {
-        const root = found.threadSeq ?? seq;
-        navigate({ page: "room", roomId, panel: "thread", root, seq }, "replace");
-      } else if (messages && !found && error === undefined) {
+        const root = found.threadSeq ?? to;
+        navigate({ page: "room", roomId, panel: "thread", root, seq: to }, "replace");
+        return;
+      }
+      setReached(seq);
+      if (messages && !found && error === undefined) {
         chat.notify(t("message.gone"));
       }
     },
-    [chat, roomId, t, timeline],
+    [chat, roomId, seq, t, timeline],
   );
   const onRetry = useCallback(() => timeline?.retry(), [timeline]);
   const onView = useCallback((seq: number) => timeline?.reading(seq), [timeline]);
@@ -144,76 +149,30 @@ function Conversation({
       <Head room={room} onGo={(seq) => setWanted({ seq })} />
       <GoContext value={go}>
         <MessageSlotsContext value={messageSlots}>
-          <MessageList
-            key={opening}
-            room={room}
-            view={view}
-            wanted={wanted}
-            onLoadBefore={onLoadBefore}
-            onLoadAfter={onLoadAfter}
-            onLoadNewest={onLoadNewest}
-            onLoadAround={onLoadAround}
-            onRetry={onRetry}
-            onView={onView}
-            onRead={onRead}
-          />
+          <CoveredContext value={isCovered}>
+            <MessageList
+              key={opening}
+              room={room}
+              view={view}
+              wanted={wanted}
+              onLoadBefore={onLoadBefore}
+              onLoadAfter={onLoadAfter}
+              onLoadNewest={onLoadNewest}
+              onLoadAround={onLoadAround}
+              onRetry={onRetry}
+              onView={onView}
+              onRead={onRead}
+            />
+          </CoveredContext>
         </MessageSlotsContext>
       </GoContext>
       <Tools room={room} messages={view.messages} />
       <TypingLine roomId={roomId} />
+      <Suspense>
+        <DeliveryWarnings room={room} />
+      </Suspense>
       {room.archived ? <ArchivedNote /> : <Composer room={room} />}
       <Announcer roomId={roomId} view={view} />
-    </main>
-  );
-}
-
-/** The message that is to be seen: the one of the address, then what somebody goes to. */
-function useWanted(seq: number | undefined) {
-  const wantedNow = () => (seq === undefined ? null : { seq });
-  const [wanted, setWanted] = useState<Wanted | null>(wantedNow);
-  const [asked, setAsked] = useState(seq);
-  if (asked !== seq) {
-    setAsked(seq);
-    setWanted((before) => wantedNow() ?? before);
-  }
-  return [wanted, setWanted] as const;
-}
-
-/** Whether the person has marked something here as unread: then it stays so until they come back to the room. */
-function useKeepsUnread(roomId: string) {
-  const { client } = useChat();
-  const keeps = useRef(false);
-  useEffect(
-    () =>
-      client.on("unread", (mark) => {
-        keeps.current ||= mark.roomId === roomId;
-      }),
-    [client, roomId],
-  );
-  return keeps;
-}
-
-/** A channel that may be joined. */
-function Invitation({ room }: { readonly room: Room }) {
-  const t = useT();
-  const chat = useChat();
-  const title = useRoomTitle(room);
-  const joining = useAction();
-  return (
-    <main id="main" className="flex min-w-0 flex-1 flex-col">
-      <ConversationHeader room={room} />
-      <div className="flex flex-1 items-center justify-center">
-        <Empty title={title} hint={t("room.join.hint", { name: title })}>
-          <Button
-            kind="primary"
-            busy={joining.busy}
-            onClick={() => void joining.run(() => chat.rooms.join(room.roomId))}
-          >
-            {joining.busy ? t("room.joining") : t("room.join")}
-          </Button>
-          {joining.error !== null && <ErrorNotice>{joining.error}</ErrorNotice>}
-        </Empty>
-      </div>
     </main>
   );
 }

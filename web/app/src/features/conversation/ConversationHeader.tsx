@@ -45,7 +45,9 @@ export function ConversationHeader({ room }: { readonly room: Room }) {
           <bdi>{label}</bdi>
         </h1>
         <p className="truncate text-fine leading-snug text-ink-faint">
-          {room.roomType === "direct" ? (
+          {room.peer?.former || room.peer?.deactivated ? (
+            <span>{t(room.peer.former ? "presence.removed" : "presence.deactivated")}</span>
+          ) : room.roomType === "direct" ? (
             <>
               {room.peer?.bot ? <span>{t("bot")}</span> : <Presence userId={room.peer?.userId} />}
               <Doing status={room.peer?.status} />

@@ -2,7 +2,7 @@ import type { Room, TimelineView } from "@kodama/client";
 import { ArrowUp } from "lucide-react";
 import { memo, useCallback, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { usePageAttended } from "../../browser/page";
+import { CoveredContext, usePageAttended } from "../../browser/page";
 import { useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
@@ -21,7 +21,7 @@ import { useEvents } from "./useEvents";
 import { useGoing, type Wanted } from "./useGoing";
 import { useInView } from "./useInView";
 import { useNewLine } from "./useNewLine";
-import { useOpening, useSeek } from "./useOpening";
+import { useOpening, useSeek, useSkipReplies } from "./useOpening";
 import { useRowsOnPage } from "./useRowsOnPage";
 import { useScrolling } from "./useScrolling";
 
@@ -99,12 +99,13 @@ function List(props: MessageListProps) {
   const toLatest = useToLatest(view, standing, onLoadNewest);
   useFollow(view.pending.at(-1)?.clientId, toLatest);
   useFollow(events.findLast(({ kind }) => kind === "told")?.number, toLatest);
-  useGoing(props.wanted, rows, standing, onLoadAround);
+  useGoing(props.wanted, ready ? rows : null, standing, onLoadAround);
+  useSkipReplies(view, onLoadBefore, onLoadAfter);
   const { seeking, seek } = useSeek(line, standing, onLoadAround);
 
   const top = standing.lastSeen().offset + 8;
   const firstShown = rows[virtualizer.getVirtualItems().find(({ end }) => end > top)?.index ?? 0];
-  const isEmpty = ready && rows.length === 0;
+  const isEmpty = ready && rows.length === 0 && !view.hasBefore && !view.hasAfter;
   const unreadAbove =
     opened && line !== null && view.hasBefore && line.since < (view.messages[0]?.seq ?? 0);
   return (
@@ -149,16 +150,18 @@ function List(props: MessageListProps) {
               <More view={view} onLoad={onLoadAfter} />
             </div>
           )}
-          <ListRows
-            room={room}
-            view={view}
-            look={look}
-            rows={rows}
-            events={events}
-            virtualizer={virtualizer}
-            scroller={scroller}
-            newCount={line?.count ?? 0}
-          />
+          <CoveredContext value={!opened || !attended}>
+            <ListRows
+              room={room}
+              view={view}
+              look={look}
+              rows={rows}
+              events={events}
+              virtualizer={virtualizer}
+              scroller={scroller}
+              newCount={line?.count ?? 0}
+            />
+          </CoveredContext>
           <div ref={pane} className="pointer-events-none absolute inset-0 z-20" />
         </div>
       </div>

@@ -1,7 +1,7 @@
 import type { Member } from "@kodama/client";
 import { memo, type ReactNode, Suspense, use, useId } from "react";
-import { names } from "../../chat/calls";
 import { useChatState } from "../../chat/context";
+import { mentionsUser } from "../../chat/mentions";
 import { useName } from "../../chat/names";
 import { BotSign, StatusSign } from "../../chat/StatusSign";
 import { useDates } from "../../i18n/dates";
@@ -15,6 +15,7 @@ import { deliveryOf } from "./bubble";
 import { Echo, useAnswered } from "./Echo";
 import { Failure } from "./Failure";
 import type { Look } from "./look";
+import { MentionSensor } from "./MentionSensor";
 import { heightOf } from "./pictureSize";
 import { ReadBy } from "./ReadBy";
 import type { BubbleRow } from "./rows";
@@ -43,6 +44,8 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
   const delivery = row.mine ? deliveryOf(row.bubble, isRead) : null;
   const answered = useAnswered(delivery) && isNewest;
   const textId = useId();
+  const { message } = row.bubble;
+  const isMention = useChatState(({ self }) => !!message && mentionsUser(message, self.userId));
   const Shape = look === "column" ? InColumn : InBubble;
   return (
     <article
@@ -56,6 +59,7 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
     >
       <Shape
         {...props}
+        isMention={isMention}
         name={name}
         textId={textId}
         answered={answered}
@@ -63,6 +67,7 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
           isNewest && delivery && <Echo delivery={delivery} rings={answered && look === "column"} />
         }
       />
+      {message && isMention && <MentionSensor message={message} />}
       {delivery === "refused" && row.bubble.pending && (
         <Failure
           entry={row.bubble.pending}
@@ -81,6 +86,7 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
 interface ShapeProps extends MessageRowProps {
   readonly name: string;
   readonly textId: string;
+  readonly isMention: boolean;
   /** Whether the server has just taken it. */
   readonly answered: boolean;
   readonly echoSlot: ReactNode;
@@ -90,14 +96,13 @@ interface ShapeProps extends MessageRowProps {
  * In one reading column: a face and a name above all that somebody wrote together. What calls the reader has
  * the colour of who calls.
  */
-function InColumn({ row, name, textId, readers, echoSlot, isAsked }: ShapeProps) {
+function InColumn({ row, name, textId, readers, echoSlot, isAsked, isMention }: ShapeProps) {
   const { bubble, first } = row;
-  const self = useChatState((state) => state.self);
   return (
     <div
       className={cx(
         "grid grid-cols-[2.25rem_minmax(0,1fr)] gap-x-3 rounded-lg pr-14 pl-2",
-        !row.mine && names(bubble.message ?? bubble, self) ? "bg-tint/60" : "hover:bg-wash",
+        isMention ? "bg-tint/60" : "hover:bg-wash",
         first ? "pt-1.75" : "pt-0.5",
         row.last ? "pb-1.75" : "pb-0.5",
       )}
@@ -107,6 +112,7 @@ function InColumn({ row, name, textId, readers, echoSlot, isAsked }: ShapeProps)
       ) : (
         <Time
           at={bubble.at}
+          narrow
           className="pt-1 text-right opacity-0 group-focus-within:opacity-100 group-hover:opacity-100"
         />
       )}
@@ -276,7 +282,16 @@ function Name({ name, className }: { readonly name: string; readonly className: 
   );
 }
 
-function Time({ at, className }: { readonly at: Date; readonly className?: string }) {
+/** `narrow` leaves out AM and PM, which do not fit under an avatar. */
+function Time({
+  at,
+  narrow,
+  className,
+}: {
+  readonly at: Date;
+  readonly narrow?: boolean;
+  readonly className?: string;
+}) {
   const dates = useDates();
   return (
     <time
@@ -284,7 +299,7 @@ function Time({ at, className }: { readonly at: Date; readonly className?: strin
       title={dates.full(at)}
       className={cx("tabular shrink-0 text-xs whitespace-nowrap text-ink-faint", className)}
     >
-      {dates.time(at)}
+      {narrow ? dates.time(at).replace(/\s\D+$/u, "") : dates.time(at)}
     </time>
   );
 }

@@ -1,4 +1,6 @@
 import type { Member } from "@kodama/client";
+import { useChatState } from "../../chat/context";
+import { nameOf } from "../../chat/names";
 import { useT } from "../../i18n/i18n";
 import { Avatar } from "../../ui/Avatar";
 import { Faces } from "../../ui/Faces";
@@ -10,7 +12,11 @@ const NAMED = 2;
 /** The faces of those who have read up to a message; behind them, all of their names. */
 export function ReadBy({ readers }: { readonly readers: readonly Member[] }) {
   const t = useT();
-  const [first, second] = readers.map((reader) => reader.displayName);
+  // One string, so that the selector's result is stable.
+  const names = useChatState((state) =>
+    readers.map(({ userId, displayName }) => nameOf(state, userId) ?? displayName).join("\n"),
+  ).split("\n");
+  const [first, second] = names;
   const label =
     readers.length > NAMED || first === undefined
       ? t("message.seen.count", { count: readers.length })
@@ -38,10 +44,10 @@ export function ReadBy({ readers }: { readonly readers: readonly Member[] }) {
             {t("message.seen")}
           </h3>
           <ul>
-            {readers.map(({ userId, displayName }) => (
+            {readers.map(({ userId, displayName }, i) => (
               <li key={userId} className="flex min-h-8 items-center gap-2 px-2">
                 <Avatar id={userId} name={displayName} size="tiny" />
-                <bdi translate="no">{displayName}</bdi>
+                <bdi translate="no">{names[i]}</bdi>
               </li>
             ))}
           </ul>

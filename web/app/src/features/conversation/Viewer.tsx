@@ -3,12 +3,17 @@ import { ChevronLeft, ChevronRight, Download, X } from "lucide-react";
 import { Dialog } from "radix-ui";
 import { type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { openLayer } from "../../browser/history";
-import { useFileLink } from "../../chat/fileLinks";
+import { FileAnchor } from "../../chat/FileAnchor";
+import { FileImage } from "../../chat/FileImage";
+import { useFileSource } from "../../chat/useFileSource";
 import { useT } from "../../i18n/i18n";
+import { useSize } from "../../i18n/size";
 import { IconButton } from "../../ui/Button";
 import { cx } from "../../ui/classes";
+import { FileName } from "../../ui/FileName";
 import { focusPage } from "../../ui/focus";
-import { largest } from "./pictureSize";
+import { FileCard } from "./FileCard";
+import { largest } from "./imageSources";
 
 const BUTTON = "text-white hover:bg-white/15 hover:text-white";
 
@@ -28,9 +33,17 @@ export default function Viewer({
   const [opener] = useState(() => document.activeElement);
   const picture = useRef<HTMLButtonElement>(null);
   const file = pictures[index] ?? first;
-  const { url, again } = useFileLink(file.fileId);
+  const { width = 1, height = 1 } = file;
+  const source = useFileSource(file.fileId);
+  const size = useSize();
   // biome-ignore lint/correctness/useExhaustiveDependencies: Back closes it, however often it is drawn
   useEffect(() => openLayer(onClose), []);
+  useEffect(() => {
+    if (source.hasFailed) {
+      // The hidden image may have had the focus, which the arrow keys need.
+      picture.current?.closest<HTMLElement>("[role=dialog]")?.focus();
+    }
+  }, [source.hasFailed]);
   const go = (steps: number) => {
     setLarge(false);
     setIndex((now) => Math.min(pictures.length - 1, Math.max(0, now + steps)));
@@ -61,17 +74,23 @@ export default function Viewer({
           className="fade fixed inset-0 z-50 flex flex-col bg-black/90 text-white outline-none"
         >
           <header className="flex items-center gap-1 p-2 pl-4">
-            <Dialog.Title className="min-w-0 flex-1 truncate text-sm font-semibold">
-              <bdi>{file.name}</bdi>
+            <Dialog.Title className="min-w-0 text-sm font-semibold">
+              <FileName name={file.name} />
             </Dialog.Title>
-            <a
-              href={url}
-              download={file.name}
-              aria-label={t("file.save", { name: file.name })}
-              className={cx("inline-flex size-10 items-center justify-center rounded-lg", BUTTON)}
-            >
-              <Download size={18} aria-hidden="true" />
-            </a>
+            <span className="flex-1 px-2 text-xs whitespace-nowrap text-white/80">
+              {size(file.size)}
+            </span>
+            {!source.hasFailed && (
+              <FileAnchor
+                file={file}
+                className={cx(
+                  "inline-flex size-10 shrink-0 items-center justify-center rounded-lg",
+                  BUTTON,
+                )}
+              >
+                <Download size={18} aria-hidden="true" />
+              </FileAnchor>
+            )}
             <Dialog.Close asChild>
               <IconButton label={t("app.close")} className={BUTTON}>
                 <X size={20} aria-hidden="true" />
@@ -89,25 +108,33 @@ export default function Viewer({
                 <ChevronLeft size={24} aria-hidden="true" />
               </IconButton>
             )}
-            <div className={cx("h-full min-w-0 flex-1", isLarge ? "overflow-auto" : "flex")}>
+            <div className="flex h-full min-w-0 flex-1 overflow-auto [container-type:size]">
+              {source.hasFailed && (
+                <div className="m-auto max-w-full rounded-lg bg-raise">
+                  <FileCard file={file} problem={t("file.noPreview")} />
+                </div>
+              )}
               <button
                 ref={picture}
                 type="button"
+                hidden={source.hasFailed}
                 onClick={() => setLarge(!isLarge)}
                 aria-label={t(isLarge ? "file.whole" : "file.large")}
                 className={cx(
-                  "m-auto -outline-offset-3 outline-white",
+                  "m-auto shrink-0 -outline-offset-3 outline-white",
                   isLarge ? "cursor-zoom-out" : "size-full cursor-zoom-in",
                 )}
               >
-                {url && (
-                  <img
-                    src={largest(file, url)}
-                    alt={file.name}
-                    onError={again}
-                    className={isLarge ? "max-w-none" : "size-full object-contain"}
-                  />
-                )}
+                <FileImage
+                  key={file.fileId}
+                  source={source}
+                  sources={(url) => ({ src: largest(file, url) })}
+                  alt={file.name}
+                  loading="eager"
+                  className={isLarge ? "max-w-none" : "m-auto max-h-[100cqh]"}
+                  // The element has the image's shape, so that its background does too.
+                  style={isLarge ? {} : { width: `min(100cqw, ${(100 * width) / height}cqh)` }}
+                />
               </button>
             </div>
             {pictures.length > 1 && (

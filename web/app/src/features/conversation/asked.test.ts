@@ -25,7 +25,10 @@ test.each(["ありがとう！", "https://example.com/a?b=c", "I was pleased", "
 );
 
 test("a message that names somebody waits for them, until they write or react", () => {
-  const named = message(2, { content: "@aiko the window is ready" });
+  const named = message(2, {
+    content: "@aiko the window is ready",
+    mentions: [{ from: 0, to: 5, userId: SELF }],
+  });
   const later = message(3, { content: "and the door" });
   const find = (...messages: Parameters<typeof askedIn>[0]) =>
     askedIn(messages, [], channel, self)?.seq;

@@ -1,5 +1,5 @@
 import type { Message, OutboxEntry, Room, User } from "@kodama/client";
-import { names } from "../../chat/calls";
+import { mentionsUser } from "../../chat/mentions";
 
 /** Questions and requests, in either language. A `?` within an address is none. */
 const ASKS =
@@ -24,7 +24,7 @@ export function askedIn(
     const about = one.quoteSeq ?? one.threadSeq;
     return (
       one.messageType !== "deleted" &&
-      (names(one, self) ||
+      (mentionsUser(one, self.userId) ||
         (asks(one.content) &&
           (roomType === "direct" || isOwn(messages.find(({ seq }) => seq === about)?.userId))))
     );

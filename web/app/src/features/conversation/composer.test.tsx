@@ -11,7 +11,8 @@ import { prefer } from "../../chat/preferences";
 import { createChatStore } from "../../chat/store";
 import { type Desk, Uploads } from "../../chat/uploads";
 import { useLanguage } from "../../i18n/i18n";
-import { Composer, codePoints } from "./Composer";
+import { Composer } from "./Composer";
+import { codePoints } from "./content";
 
 const self = { userId: SELF, username: "self", displayName: "Self" };
 
@@ -128,6 +129,34 @@ describe("Composer", () => {
     await userEvent.type(box, "hello{Enter}");
     expect(box).toHaveValue("hello");
     expect(screen.getByRole("alert")).toBeInTheDocument();
+  });
+
+  it("shouldRepairPastedText", async () => {
+    const { client, box } = setUp();
+    await userEvent.click(box);
+    await userEvent.paste("a\vb\fc\x85d\u2028e\u2029f\0g\ud83d");
+    expect(box).toHaveValue("a\nb\nc\nd\ne\nfg\ufffd");
+    fireEvent.change(box, { target: { value: "dropped\0 \udc00" } });
+    await userEvent.keyboard("{Enter}");
+    expect(client.send).toHaveBeenCalledExactlyOnceWith("r1", "dropped \ufffd");
+  });
+
+  it("shouldRepairAStoredDraftAndRemoveItOnceSent", async () => {
+    new Drafts(SELF).put("r1", "old\0\vdraft");
+    const { client, box } = setUp();
+    expect(box).toHaveValue("old\ndraft");
+    await userEvent.type(box, "{Enter}");
+    expect(client.send).toHaveBeenCalledExactlyOnceWith("r1", "old\ndraft");
+    expect(new Drafts(SELF).places()).toEqual([]);
+  });
+
+  it("shouldExplainAnEmptyCodeBlockAndKeepTheText", () => {
+    const { client, box } = setUp();
+    fireEvent.change(box, { target: { value: "```\n```" } });
+    fireEvent.submit(box);
+    expect(screen.getByRole("alert")).toHaveTextContent("A code block is empty.");
+    expect(box).toHaveValue("```\n```");
+    expect(client.send).not.toHaveBeenCalled();
   });
 
   it("shouldTellThatSomebodyTypes", async () => {

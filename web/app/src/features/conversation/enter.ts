@@ -1,3 +1,5 @@
+import { useMedia } from "../../browser/page";
+import { usePreferences } from "../../chat/preferences";
 import { isComposing } from "../../ui/composing";
 
 /** What is known of a key press in the composer. */
@@ -35,4 +37,10 @@ export function sends(press: KeyPress, compositionEndedAt: number, enterSends: b
     isOwnPress(press, compositionEndedAt) &&
     (press.ctrlKey || press.metaKey || (enterSends && !press.shiftKey))
   );
+}
+
+/** Whether Enter alone sends. It never does on a touch screen. */
+export function useEnterSends(): boolean {
+  const isTouch = useMedia("(pointer: coarse)");
+  return usePreferences((preferences) => preferences.enterSends) && !isTouch;
 }

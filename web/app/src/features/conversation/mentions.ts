@@ -19,7 +19,7 @@ export function mentionedBy(
   const found: { readonly who: Mentioned; readonly rank: number }[] = [];
   for (const user of people) {
     const rank = rankOf(user, wanted);
-    if (rank !== undefined) {
+    if (rank !== undefined && !user.deactivated) {
       found.push({ who: user, rank });
     }
   }

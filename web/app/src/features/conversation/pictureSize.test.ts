@@ -1,6 +1,7 @@
 import type { Attachment } from "@kodama/client";
 import { expect, test } from "vitest";
-import { heightOf, isDocument, isPicture, largest, sources } from "./pictureSize";
+import { largest, sources } from "./imageSources";
+import { heightOf, isDocument, isPicture } from "./pictureSize";
 
 function file(contentType: string, more: Partial<Attachment> = {}): Attachment {
   return { fileId: "1", name: "x", contentType, size: 9, ...more };

@@ -5,6 +5,8 @@ export const WIDTH = 360;
 const HEIGHT = 300;
 const LINE = 56;
 const GAP = 8;
+/** The shortest side of a thumbnail that is easy to click. */
+export const MIN_SIDE = 48;
 
 const PAGE_WIDTH = 240;
 /** More than this of a page is read in the document itself. */
@@ -34,32 +36,13 @@ export function isPicture(file: Attachment): boolean {
   );
 }
 
-function isForBrowsers({ contentType, width = 0, height = 0 }: Attachment): boolean {
+export function isForBrowsers({ contentType, width = 0, height = 0 }: Attachment): boolean {
   return !HEIC.test(contentType) && width * height <= MOST_PIXELS;
 }
 
 /** Whether its first page is there to be shown. */
 export function isDocument({ contentType, preview }: Attachment): boolean {
   return contentType === "application/pdf" && preview !== undefined;
-}
-
-/** Where it is as large as a browser can show it. */
-export function largest(file: Attachment, url: string): string {
-  const widest = isForBrowsers(file) ? undefined : file.preview?.at(-1);
-  return widest === undefined ? url : `${url}&preview=${widest}`;
-}
-
-/** As much of a picture as the screen can show. What moves has no smaller ones that do. */
-export function sources(file: Attachment, url: string): { srcSet?: string; sizes?: string } {
-  const { contentType, preview, width = 0 } = file;
-  if (!preview || contentType === "image/gif") {
-    return {};
-  }
-  const all = preview.map((wide) => `${url}&preview=${wide} ${wide}w`);
-  if (isForBrowsers(file)) {
-    all.push(`${url} ${width}w`);
-  }
-  return { srcSet: all.join(", "), sizes: `${WIDTH}px` };
 }
 
 /** The upper part of a document's first page. */
@@ -76,10 +59,9 @@ export function pictureSize({ width, height }: Attachment): Size | null {
     return null;
   }
   const scale = Math.min(1, WIDTH / width, HEIGHT / height);
-  // A thin one can still be hit.
   return {
-    width: Math.max(48, Math.round(width * scale)),
-    height: Math.max(48, Math.round(height * scale)),
+    width: Math.max(MIN_SIDE, Math.round(width * scale)),
+    height: Math.max(MIN_SIDE, Math.round(height * scale)),
   };
 }
 
@@ -104,6 +86,8 @@ function heightOfOne(file: Attachment): number {
   if (isDocument(file)) {
     return pageSize(file).height + LINE;
   }
-  const isShown = isPicture(file) || file.contentType.startsWith("video/");
-  return (isShown ? pictureSize(file)?.height : undefined) ?? LINE;
+  if (/^(video|audio)/.test(file.contentType)) {
+    return (pictureSize(file)?.height ?? LINE) + LINE;
+  }
+  return (isPicture(file) && pictureSize(file)?.height) || LINE;
 }

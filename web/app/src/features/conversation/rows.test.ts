@@ -227,7 +227,7 @@ describe("RowBuilder", () => {
     expect(after.at(-2)).toBe(before.at(-2));
   });
 
-  it("shouldAddToALongRoomInAMoment", () => {
+  it("shouldAddToALongRoomInAMoment", { tags: "long" }, () => {
     const builder = new RowBuilder();
     const messages = Array.from({ length: 100_000 }, (_, i) => message(i + 1));
     builder.build(messages, [], settings);

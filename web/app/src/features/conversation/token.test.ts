@@ -33,3 +33,45 @@ test("an emoji may be named to its end", () => {
   expect(namedEmoji("12:30:", 6)).toBeNull();
   expect(namedEmoji("a: b:", 5)).toBeNull();
 });
+
+/** What is suggested or replaced at any moment while a text is typed. */
+function whileTyping(text: string) {
+  const prefixes = Array.from(text, (_, index) => text.slice(0, index + 1));
+  return {
+    suggested: prefixes.flatMap((typed) => tokenAt(typed, typed.length)?.kind ?? []),
+    replaced: prefixes.flatMap((typed) => namedEmoji(typed, typed.length)?.name ?? []),
+  };
+}
+
+test.each([
+  "use std::thread::spawn",
+  "12:30:45",
+  "a:b:c",
+  "host:100:200",
+  "比率:100:200",
+  "listen :8080",
+  "fe80::a:b:100:1",
+  "00:1a:ab:cd:ee:ff",
+  "grep [[:space:]]",
+  "GET /users/:id",
+  "https://x.test/@ann",
+  "https://x.test/:smile:",
+  "see medium.com/@ann",
+  "`:smile: @ann`",
+  "`a :smile: @ann",
+  "```\na\n\n:smile: @ann",
+])("nothing is suggested or replaced while typing %j", (text) => {
+  expect(whileTyping(text)).toEqual({ suggested: [], replaced: [] });
+});
+
+test.each([":smile:", "a :smile:", "ありがとう:smile:", "`a` :smile:", "```\na\n```\n:smile:"])(
+  "the shortcode is replaced while typing %j",
+  (text) => {
+    expect(whileTyping(text).replaced).toEqual(["smile"]);
+  },
+);
+
+test("nothing is suggested when the caret returns into code", () => {
+  expect(tokenAt("`a @an` b", 6)).toBeNull();
+  expect(namedEmoji("```\n:tada:\n```", 10)).toBeNull();
+});

@@ -1,13 +1,8 @@
 import { useCallback, useEffect, useState } from "react";
 import { useChat } from "../../chat/context";
 import type { Drafts } from "../../chat/drafts";
-import { composed, type Tile } from "./tiles";
-
-/** What is written and not sent: the text, and what was pasted beside it. */
-export interface Draft {
-  readonly text: string;
-  readonly tiles: readonly Tile[];
-}
+import { repair } from "../../chat/repair";
+import { contentOf, type Draft } from "./content";
 
 const EMPTY: Draft = { text: "", tiles: [] };
 
@@ -22,7 +17,7 @@ export function useDraft(roomId: string) {
   const write = useCallback(
     (next: Draft) => {
       setDraft(next);
-      drafts.put(roomId, composed(next));
+      drafts.put(roomId, contentOf(next));
       const rooms = apart.get(drafts) ?? new Map<string, Draft>();
       apart.set(drafts, rooms.set(roomId, next));
     },
@@ -30,14 +25,14 @@ export function useDraft(roomId: string) {
   );
   /** It was sent: there is nothing left of it, in any tab. */
   const sent = () => {
-    drafts.sent(roomId, composed(draft));
+    drafts.sent(roomId, contentOf(draft));
     setDraft(EMPTY);
   };
   return { draft, write, sent };
 }
 
 function recall(drafts: Drafts, roomId: string): Draft {
-  const text = drafts.get(roomId);
+  const text = repair(drafts.get(roomId));
   const known = apart.get(drafts)?.get(roomId);
-  return known && composed(known) === text ? known : { ...EMPTY, text };
+  return known && contentOf(known) === text ? known : { ...EMPTY, text };
 }

@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "react";
+import { REVISIT } from "../../browser/router";
 import type { Row } from "./rows";
 import type { Standing } from "./useRowsOnPage";
 
@@ -12,6 +13,22 @@ const PATIENCE = 30;
 const SHINE_MS = 2_500;
 const SHINE = "color-mix(in oklab, var(--moss) 18%, transparent)";
 
+/** The message to go to: the one in the address whenever that is opened, or one that is set. */
+export function useWanted(seq: number | undefined) {
+  const [wanted, setWanted] = useState<Wanted | null>(seq === undefined ? null : { seq });
+  const [asked, setAsked] = useState(seq);
+  if (asked !== seq) {
+    setAsked(seq);
+    setWanted(seq === undefined ? wanted : { seq });
+  }
+  useEffect(() => {
+    const again = () => seq !== undefined && setWanted({ seq });
+    addEventListener(REVISIT, again);
+    return () => removeEventListener(REVISIT, again);
+  }, [seq]);
+  return [wanted, setWanted] as const;
+}
+
 export function keyOf(wanted: Wanted | null, rows: readonly Row[]): string | undefined {
   return wanted === null
     ? undefined
@@ -21,16 +38,17 @@ export function keyOf(wanted: Wanted | null, rows: readonly Row[]): string | und
 /** Goes to a message that is wanted, which may have to be loaded first. */
 export function useGoing(
   wanted: Wanted | null,
-  rows: readonly Row[],
+  /** Null until they are loaded. */
+  rows: readonly Row[] | null,
   { keeper, list }: Standing,
   onLoadAround: (seq: number) => Promise<void>,
 ): void {
   const [loaded, setLoaded] = useState<Wanted | null>(null);
   const [reached, setReached] = useState<Wanted | null>(null);
   const frame = useRef(0);
-  const key = keyOf(wanted, rows);
+  const key = keyOf(wanted, rows ?? []);
   useEffect(() => {
-    if (wanted && key === undefined && rows.length > 0 && wanted !== loaded && wanted !== reached) {
+    if (wanted && key === undefined && rows && wanted !== loaded && wanted !== reached) {
       setLoaded(wanted);
       void onLoadAround(wanted.seq);
     }

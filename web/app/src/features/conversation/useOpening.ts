@@ -1,3 +1,4 @@
+import type { TimelineView } from "@kodama/client";
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { isFilled } from "./keeper";
@@ -58,6 +59,19 @@ export function useOpening(
   }, [rows, wanted, keeper, list, seen]);
   useEffect(() => () => cancelAnimationFrame(frame.current), []);
   return opened;
+}
+
+/** Loads further pages while all loaded messages are thread replies, which the room does not show. */
+export function useSkipReplies(
+  view: TimelineView,
+  onLoadBefore: () => void,
+  onLoadAfter: () => void,
+): void {
+  useEffect(() => {
+    if (view.messages.length === 0 && !view.error) {
+      (view.hasBefore ? onLoadBefore : onLoadAfter)();
+    }
+  }, [view, onLoadBefore, onLoadAfter]);
 }
 
 /** Goes to the first unread message, which may have to be loaded first. */

@@ -5,14 +5,16 @@ import {
   useCallback,
   useEffect,
   useMemo,
+  useRef,
   useState,
 } from "react";
 import { useChat, useChatState } from "../../chat/context";
-import { type Emoji, emojiNamed, findEmoji, loadEmoji } from "../../chat/emoji";
+import type { Emoji } from "../../chat/emoji";
 import { NO_MEMBERS } from "../../chat/members";
 import { asEmoji, useOwnEmoji } from "../../chat/ownEmoji";
 import { useSearch } from "../../chat/search";
 import { useT } from "../../i18n/i18n";
+import { loadReader, useReader } from "../../markdown/parse";
 import { insert } from "./insert";
 import { type Mentioned, mentionedBy } from "./mentions";
 import type { RoomCommands } from "./roomCommands";
@@ -50,11 +52,12 @@ export function useSuggestions(
   caret: number,
   commands: RoomCommands | undefined,
 ): Suggestions {
-  const token = useMemo(() => tokenAt(text, caret), [text, caret]);
+  useReader(); // `tokenAt` needs the parser for text with code or addresses.
+  const token = tokenAt(text, caret);
   const key = token && `${token.from}${token.kind}${token.wanted}`;
   const people = usePeople(room, token?.kind === "person" ? token.wanted : null);
   const emoji = useEmoji(token?.kind === "emoji" ? token.wanted : null);
-  useNamedEmoji(area, text, caret);
+  useNamedEmoji(area, text);
   /** The one that is marked, and for what; the mark begins at the first one again with each letter. */
   const [marked, setMarked] = useState({ key, index: 0 });
   const [closed, setClosed] = useState<number | null>(null);
@@ -144,51 +147,58 @@ function usePeople(room: Room, wanted: string | null): readonly Suggestion[] {
   }, [wanted, members, others, room.roomType, selfId, t]);
 }
 
+/** Loads the emoji, the code that searches them, and the tokenizer. */
+async function loadEmojiSearch() {
+  const [search] = await Promise.all([import("../../chat/emoji"), loadReader()]);
+  // Without a network only custom emoji are suggested.
+  return { ...search, all: await search.loadEmoji().catch(() => []) };
+}
+
 function useEmoji(wanted: string | null): readonly Suggestion[] {
-  const [all, setAll] = useState<readonly Emoji[]>([]);
+  const [search, setSearch] = useState<Awaited<ReturnType<typeof loadEmojiSearch>>>();
   const isWanted = wanted !== null;
   const { byName } = useOwnEmoji(isWanted);
   useEffect(() => {
     if (isWanted) {
-      // Without a network there are no suggestions.
-      loadEmoji().then(setAll, () => undefined);
+      loadEmojiSearch().then(setSearch, () => undefined);
     }
   }, [isWanted]);
   return useMemo(
     () =>
-      wanted === null
+      wanted === null || !search
         ? []
-        : findEmoji([...[...byName.values()].map(asEmoji), ...all], wanted, MOST).map((emoji) => ({
-            kind: "emoji",
-            emoji,
-          })),
-    [all, byName, wanted],
+        : search
+            .findEmoji([...[...byName.values()].map(asEmoji), ...search.all], wanted, MOST)
+            .map((emoji) => ({ kind: "emoji", emoji })),
+    [search, byName, wanted],
   );
 }
 
-/** Puts the emoji in the place of its name as soon as that is written to its end: `:tada:`. */
-function useNamedEmoji(
-  area: RefObject<HTMLTextAreaElement | null>,
-  text: string,
-  caret: number,
-): void {
+/**
+ * Replaces a shortcode with its emoji when the user types the closing colon. Moving the caret, deleting
+ * and opening a draft or an edit never change the text.
+ */
+function useNamedEmoji(area: RefObject<HTMLTextAreaElement | null>, text: string): void {
+  const previous = useRef(text);
   useEffect(() => {
-    const named = namedEmoji(text, caret);
-    if (named === null) {
-      return;
+    const before = previous.current;
+    previous.current = text;
+    const field = area.current;
+    const caret = field?.selectionStart ?? 0;
+    const typed = text.slice(0, caret);
+    if (field && !before.startsWith(typed) && /[:：][^\s:：]+[:：]$/.test(typed)) {
+      loadEmojiSearch().then(
+        ({ all, emojiNamed }) => {
+          const named = namedEmoji(text, caret);
+          const emoji = named && emojiNamed(all, named.name);
+          // A room and a thread can show the same editor. Only the one with the focus inserts.
+          const isTyping = document.activeElement === field && field.selectionStart === caret;
+          if (emoji && isTyping && field.value === text) {
+            insert(field, emoji.sign, named.from, caret);
+          }
+        },
+        () => undefined,
+      );
     }
-    let isCurrent = true;
-    loadEmoji().then(
-      (all) => {
-        const emoji = emojiNamed(all, named.name);
-        if (emoji && isCurrent && area.current) {
-          insert(area.current, emoji.sign, named.from, caret);
-        }
-      },
-      () => undefined,
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [area, text, caret]);
+  }, [area, text]);
 }

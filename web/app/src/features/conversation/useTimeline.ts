@@ -40,8 +40,11 @@ function inRoom(view: TimelineView): TimelineView {
   };
 }
 
+/** Counts the leading deleted messages. One that still has replies stays, because it links to them. */
 function deletedFirst(messages: readonly Message[]): number {
-  const first = messages.findIndex((message) => message.messageType !== "deleted");
+  const first = messages.findIndex(
+    (message) => message.messageType !== "deleted" || message.replies?.count,
+  );
   return first < 0 ? messages.length : first;
 }
 

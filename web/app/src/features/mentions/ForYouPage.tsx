@@ -1,14 +1,16 @@
 import { AtSign } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import { useStore } from "zustand";
+import { useAction } from "../../chat/action";
 import { useChat, useChatState } from "../../chat/context";
 import { FoundMessage } from "../../chat/FoundMessage";
 import { ListedItems } from "../../chat/ListedItems";
-import { isNew, useNewForYou } from "../../chat/newForYou";
-import { useListed } from "../../chat/serverList";
+import { markAllRead } from "../../chat/markAsRead";
+import { isUnreadMention } from "../../chat/mentions";
+import { useNewForYou } from "../../chat/newForYou";
 import { useT } from "../../i18n/i18n";
+import { Button } from "../../ui/Button";
 import { Choice } from "../../ui/Choice";
-import { Empty } from "../../ui/Notice";
+import { Empty, ErrorNotice } from "../../ui/Notice";
 import { Page } from "../../ui/Page";
 
 type Part = "mentions" | "threads";
@@ -20,13 +22,13 @@ let last: Part | undefined;
 export default function ForYouPage({ threadsSlot }: { readonly threadsSlot: ReactNode }) {
   const t = useT();
   const news = useNewForYou();
-  const { mentions, threads } = useChat();
-  const knowsMentions = useStore(mentions.list.store, ({ list }) => list !== null);
-  const knowsThreads = useStore(threads.list.store, ({ list }) => list !== null);
+  const chat = useChat();
+  const marking = useAction();
+  const knowsCounts = useChatState((state) => state.roomsStatus === "ready");
   const [chosen, setPart] = useState(last);
   const first = news.mentions === 0 && news.threads > 0 ? "threads" : "mentions";
   // What is new may be known only after the page has opened; from then on nothing changes by itself.
-  if (chosen === undefined && knowsMentions && knowsThreads) {
+  if (chosen === undefined && knowsCounts) {
     setPart(first);
   }
   const part = chosen ?? first;
@@ -35,7 +37,22 @@ export default function ForYouPage({ threadsSlot }: { readonly threadsSlot: Reac
     label: news[value] > 0 ? `${t(`foryou.${value}`)} ${news[value]}` : t(`foryou.${value}`),
   });
   return (
-    <Page title={t("foryou.title")}>
+    <Page
+      title={t("foryou.title")}
+      actionsSlot={
+        news.mentions + news.threads > 0 && (
+          <Button
+            kind="quiet"
+            size="small"
+            busy={marking.busy}
+            onClick={() => void marking.run(() => markAllRead(chat))}
+          >
+            {t("foryou.markAllRead")}
+          </Button>
+        )
+      }
+    >
+      {marking.error !== null && <ErrorNotice>{marking.error}</ErrorNotice>}
       <div className="pb-3">
         <Choice
           compact
@@ -55,9 +72,8 @@ export default function ForYouPage({ threadsSlot }: { readonly threadsSlot: Reac
 
 function MentionList() {
   const t = useT();
-  const { mentions, threads } = useChat();
+  const { mentions } = useChat();
   const rooms = useChatState((state) => state.rooms);
-  const followed = useListed(threads.list, (all) => all);
   return (
     <ListedItems
       list={mentions.list}
@@ -71,7 +87,12 @@ function MentionList() {
         />
       }
     >
-      {(message) => <FoundMessage message={message} isNew={isNew(message, rooms, followed)} />}
+      {(message) => (
+        <FoundMessage
+          message={message}
+          isNew={isUnreadMention(rooms.get(message.roomId), message.seq)}
+        />
+      )}
     </ListedItems>
   );
 }

@@ -1,19 +1,20 @@
-import type { FollowedThread, Message } from "@kodama/client";
+import type { Message } from "@kodama/client";
 import { act, render, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
-import { message, SELF } from "../../../test/values";
+import { room, SELF } from "../../../test/values";
 import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
+import { Refresher } from "../../chat/refresher";
 import { ServerList } from "../../chat/serverList";
 import { createChatStore } from "../../chat/store";
 import ForYouPage from "./ForYouPage";
 
 test("opens at what is new, also when that is known later", async () => {
-  const mentions = new ServerList<Message>(async () => ({ items: [] }));
-  const thread: FollowedThread = { message: message(1), unread: 1, readSeq: 1 };
-  const threads = new ServerList<FollowedThread>(async () => ({ items: [thread] }));
+  const mentions = new ServerList<Message>("mentions", new Refresher(() => true), async () => ({
+    items: [],
+  }));
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
-  const chat = { store, mentions: { list: mentions }, threads: { list: threads } };
+  const chat = { store, mentions: { list: mentions } };
   render(
     <ChatProvider value={chat as unknown as Chat}>
       <ForYouPage threadsSlot={<p>All threads</p>} />
@@ -21,8 +22,10 @@ test("opens at what is new, also when that is known later", async () => {
   );
   expect(await screen.findByText("Nobody has mentioned you yet")).toBeVisible();
 
-  await act(() => threads.load());
+  const loaded = (unreadThreads: number) =>
+    store.setState({ roomsStatus: "ready", rooms: new Map([["r1", room({ unreadThreads })]]) });
+  act(() => loaded(1));
   expect(screen.getByText("All threads")).toBeVisible();
-  act(() => threads.change(() => []));
+  act(() => loaded(0));
   expect(screen.getByText("All threads")).toBeVisible();
 });

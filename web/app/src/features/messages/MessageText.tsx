@@ -1,14 +1,10 @@
-import type { Message, PendingChange } from "@kodama/client";
-import { type ReactNode, Suspense } from "react";
+import type { Message } from "@kodama/client";
+import type { ReactNode } from "react";
 import { useChat } from "../../chat/context";
-import { describeRefusal } from "../../chat/errors";
 import { useT } from "../../i18n/i18n";
-import { later } from "../../ui/later";
-import { edit, useEditing, usePending } from "./underway";
+import { usePending } from "./underway";
 
-const Editor = later(() => import("./Editor"));
-
-/** What somebody wrote, that it was deleted, or where it is written anew. */
+/** Shows the text of a message, or that it was deleted. */
 export function MessageText({
   message,
   children,
@@ -16,24 +12,7 @@ export function MessageText({
   readonly message: Message;
   readonly children: ReactNode;
 }) {
-  const editing = useEditing(message.messageId);
-  const refused = usePending(message, "edit");
-  if (message.messageType === "deleted") {
-    return <Deleted message={message} />;
-  }
-  if (editing) {
-    return (
-      <Suspense fallback={children}>
-        <Editor editing={editing} />
-      </Suspense>
-    );
-  }
-  return (
-    <>
-      {children}
-      {refused?.refusal && <Refused message={message} change={refused} />}
-    </>
-  );
+  return message.messageType === "deleted" ? <Deleted message={message} /> : children;
 }
 
 function Deleted({ message }: { readonly message: Message }) {
@@ -50,7 +29,7 @@ function Deleted({ message }: { readonly message: Message }) {
             currentTarget.closest("article")?.focus(); // The button goes away.
             changes.discard(deletion.clientId);
           }}
-          className={`text-accent-text ${SMALL}`}
+          className="min-h-7 rounded-md px-1.5 font-semibold text-accent-text hover:bg-wash max-md:min-h-11"
         >
           {t("message.undo")}
         </button>
@@ -58,31 +37,3 @@ function Deleted({ message }: { readonly message: Message }) {
     </p>
   );
 }
-
-/** An edit that the server did not take: what was written is not lost. */
-function Refused({
-  message,
-  change,
-}: {
-  readonly message: Message;
-  readonly change: PendingChange;
-}) {
-  const t = useT();
-  const { changes } = useChat().client;
-  const { deed, clientId } = change;
-  return (
-    <p className="flex flex-wrap items-center gap-x-1.5 text-fine text-danger">
-      <span>{describeRefusal(change, t)}</span>
-      {deed.kind === "edit" && change.refusal?.code === "changed" && (
-        <button type="button" onClick={() => edit(message, deed.content)} className={SMALL}>
-          {t("message.change.again")}
-        </button>
-      )}
-      <button type="button" onClick={() => changes.discard(clientId)} className={SMALL}>
-        {t("message.discard")}
-      </button>
-    </p>
-  );
-}
-
-const SMALL = "min-h-7 rounded-md px-1.5 font-semibold hover:bg-wash max-md:min-h-11";

@@ -6,6 +6,7 @@ import type { Chat } from "../../chat/chat";
 import { letterOf, onCommands } from "../../chat/commands";
 import { useChat } from "../../chat/context";
 import { EmojiSign } from "../../chat/EmojiSign";
+import { edit, useEditing } from "../../chat/editing";
 import { useListed } from "../../chat/serverList";
 import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
@@ -17,14 +18,11 @@ import { type Deed, deedsFor, type EmojiSlot } from "./deeds";
 import { useOften } from "./often";
 import { reactionName } from "./Reactions";
 import { showReactors, useReactorsOf } from "./reactors";
-import { edit, react, useEditing } from "./underway";
+import { react } from "./underway";
 import { messageAt, useHeld, usePointed } from "./usePointed";
 
 const MessageSheet = later(() => import("./MessageSheet"));
 const ReactorsDialog = later(() => import("./ReactorsDialog"));
-
-// Who goes offline can still edit.
-import("./Editor").catch(() => undefined);
 
 interface ToolsProps {
   readonly room: Room;
@@ -47,6 +45,12 @@ export default function MessageTools({ room, messages, rootSeq, emojiSlot }: Too
     [messages],
   );
   useKeys({ room, rootSeq, part }, messages, find, bar);
+  // Browser tests wait for this before they press a key on a message or touch it.
+  useEffect(() => {
+    const area = document.querySelector(part);
+    area?.setAttribute("data-message-tools", "");
+    return () => area?.removeAttribute("data-message-tools");
+  }, [part]);
   const message = find(pointed?.seq);
   const held = find(heldSeq);
   const reacted = useReactorsOf((state) => state.message);

@@ -1,105 +1,13 @@
-import type { Message, Room } from "@kodama/client";
-import { Pin } from "lucide-react";
-import { useEffect, useState } from "react";
-import { useChat, useChatState } from "../../chat/context";
-import { useName } from "../../chat/names";
-import { useT } from "../../i18n/i18n";
-import { usePlainText } from "../../markdown/parse";
-import { withPin } from "./pinned";
+import { type ComponentProps, Suspense } from "react";
+import { later } from "../../ui/later";
 
-/** What is pinned in a room, one at a time: a tap goes to it, and the next one to the one pinned before. */
-export function Pins({
-  room,
-  onGo,
-}: {
-  readonly room: Room;
-  readonly onGo: (seq: number) => void;
-}) {
-  const pins = usePins(room.roomId);
-  const [step, setStep] = useState(0);
-  const at = pins.length === 0 ? 0 : step % pins.length;
-  const pin = pins[at];
-  return pin === undefined ? null : (
-    <PinLine
-      pin={pin}
-      place={`${at + 1}/${pins.length}`}
-      onPress={() => {
-        onGo(pin.seq);
-        setStep(at + 1);
-      }}
-    />
-  );
-}
+const PinBar = later(() => import("./PinBar"));
 
-function PinLine({
-  pin,
-  place,
-  onPress,
-}: {
-  readonly pin: Message;
-  readonly place: string;
-  readonly onPress: () => void;
-}) {
-  const t = useT();
-  const name = useName(pin.userId);
-  const text = usePlainText(pin.content.slice(0, 300));
+/** A room's pinned messages. They are requested after connecting, so their code loads lazily too. */
+export function Pins(props: ComponentProps<typeof PinBar>) {
   return (
-    <button
-      type="button"
-      onClick={onPress}
-      title={t("pins.go")}
-      className="flex min-h-9 w-full shrink-0 items-center gap-2 border-b border-line px-4 text-left text-fine text-ink-soft hover:bg-wash max-md:min-h-11 md:px-5 print:hidden"
-    >
-      <Pin size={15} aria-hidden="true" className="shrink-0" />
-      <span className="sr-only">{t("pins.title")}</span>
-      <bdi translate="no" className="shrink-0 font-semibold">
-        {name}
-      </bdi>
-      <span dir="auto" className="min-w-0 flex-1 truncate">
-        {text}
-      </span>
-      <span translate="no" className="tabular shrink-0 text-xs text-ink-faint">
-        {place}
-      </span>
-    </button>
+    <Suspense>
+      <PinBar {...props} />
+    </Suspense>
   );
-}
-
-/** Pinned last first: read when the room opens and after each connect, and kept as changes come. */
-function usePins(roomId: string): readonly Message[] {
-  const chat = useChat();
-  const online = useChatState((state) => state.connection.status === "online");
-  const [pins, setPins] = useState<readonly Message[]>([]);
-  useEffect(() => {
-    if (!online) {
-      return;
-    }
-    const { client } = chat;
-    /** What was told while the list was being read. */
-    let meanwhile: Message[] | null = [];
-    let isOver = false;
-    const end = client.on("changed", (message) => {
-      if (message.roomId === roomId) {
-        meanwhile?.push(message);
-        setPins((before) => withPin(before, message));
-      }
-    });
-    client.api.changes.pins(roomId).then(
-      (read) => {
-        if (!isOver) {
-          setPins((meanwhile ?? []).reduce(withPin, read));
-        }
-        meanwhile = null;
-      },
-      // What was known stays, until the next connect.
-      () => {
-        meanwhile = null;
-      },
-    );
-    return () => {
-      isOver = true;
-      end();
-    };
-  }, [chat, roomId, online]);
-  return pins;
 }

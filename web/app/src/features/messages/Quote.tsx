@@ -1,5 +1,7 @@
+import { isInRoom } from "@kodama/client";
+import { navigate } from "../../browser/router";
 import { Excerpt } from "../../chat/Excerpt";
-import { useGo } from "../../chat/going";
+import { routeOf, useGo } from "../../chat/going";
 import { usePassage } from "../../chat/usePassage";
 import { useT } from "../../i18n/i18n";
 import { person } from "../../ui/hue";
@@ -13,7 +15,7 @@ export default function Quote({ roomId, seq }: { readonly roomId: string; readon
     <button
       type="button"
       disabled={message === null}
-      onClick={() => go(roomId, seq)}
+      onClick={() => (message && !isInRoom(message) ? navigate(routeOf(message)) : go(roomId, seq))}
       {...person(message?.userId ?? "")}
       className="mb-0.5 flex h-6 max-w-full items-center border-l-3 border-name/60 pr-1 pl-2.5 text-left text-fine enabled:hover:bg-wash max-md:min-h-8"
     >

@@ -1,4 +1,4 @@
-import type { Message, Room } from "@kodama/client";
+import { isInRoom, type Message, type Room } from "@kodama/client";
 import {
   Bookmark,
   BookmarkX,
@@ -16,11 +16,12 @@ import {
 import type { ReactNode } from "react";
 import { navigate, pathOf } from "../../browser/router";
 import type { Chat } from "../../chat/chat";
+import { edit } from "../../chat/editing";
 import { placeOf, quote } from "../../chat/quoting";
 import { translatorNow } from "../../i18n/i18n";
 import { copy } from "../../ui/copy";
 import { showReactors } from "./reactors";
-import { edit, markUnread, pin, remove } from "./underway";
+import { markUnread, pin, remove } from "./underway";
 
 /** All emoji; calls back with the one that is chosen. */
 export type EmojiSlot = (onChoose: (sign: string) => void) => ReactNode;
@@ -137,7 +138,8 @@ export function deedsFor(
         icon: <UsersRound size={17} aria-hidden="true" />,
         run: () => showReactors(message),
       },
-    {
+    // It moves the room's marker, which says nothing about a reply that only its thread shows.
+    isInRoom(message) && {
       name: "markUnread",
       label: "message.markUnread",
       icon: <MailPlus size={17} aria-hidden="true" />,

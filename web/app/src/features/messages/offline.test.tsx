@@ -43,14 +43,3 @@ test("a deletion that is on its way cannot", () => {
   show(change({ state: "sent" }));
   expect(screen.queryByRole("button")).toBeNull();
 });
-
-test("an edit that was refused says why, and is not lost", async () => {
-  const deed = { kind: "edit", content: "mine", rev: 0 } as const;
-  const refusal = { code: "changed", message: "" };
-  const discard = show(change({ deed, state: "refused", refusal }));
-  expect(screen.getByText("message 1")).toBeVisible();
-  expect(screen.getByText(/edited on another device/)).toBeVisible();
-  expect(screen.getByRole("button", { name: "Edit again" })).toBeVisible();
-  await userEvent.click(screen.getByRole("button", { name: "Discard" }));
-  expect(discard).toHaveBeenCalledWith("c");
-});

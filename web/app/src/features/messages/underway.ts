@@ -1,6 +1,5 @@
 import { type Message, OutboxFullError, type PendingChange, type Room } from "@kodama/client";
 import { useCallback, useSyncExternalStore } from "react";
-import { createStore, useStore } from "zustand";
 import type { Chat } from "../../chat/chat";
 import { useChat } from "../../chat/context";
 import { translatorNow } from "../../i18n/i18n";
@@ -8,21 +7,6 @@ import { countUse, LATER } from "./often";
 
 /** How long a deletion can be taken back. */
 const UNDO_MS = 10_000;
-
-/** The message that is being written anew, as it was when that began, and its text so far. */
-export interface Editing {
-  readonly message: Message;
-  readonly text: string;
-}
-
-const underway = createStore<{ readonly editing: Editing | null }>(() => ({ editing: null }));
-
-/** What is being written in the place of a message; null where nothing is. */
-export function useEditing(messageId: string): Editing | null {
-  return useStore(underway, ({ editing }) =>
-    editing?.message.messageId === messageId ? editing : null,
-  );
-}
 
 /** What this person has done to a message and the server does not know yet, or has refused. */
 export function usePending(
@@ -76,25 +60,6 @@ export function pin(chat: Chat, message: Message): void {
 /** The server will say how many are unread then; until it does, all that came since are. */
 export function markUnread(chat: Chat, message: Message, { lastSeq }: Room): void {
   change(chat, (changes) => changes.markUnread(message, lastSeq - message.seq + 1));
-}
-
-/** Where files have no word beside them, their names stand for it. */
-const textOf = ({ messageType, content }: Message) => (messageType === "file" ? "" : content);
-
-export function edit(message: Message, text = textOf(message)): void {
-  underway.setState({ editing: { message, text } });
-}
-
-export function writeEdit(text: string): void {
-  underway.setState(({ editing }) => ({ editing: editing && { ...editing, text } }));
-}
-
-export function endEdit(): void {
-  underway.setState({ editing: null });
-}
-
-export function saveEdit(chat: Chat, { message }: Editing, content: string): boolean {
-  return content === textOf(message) || change(chat, (changes) => changes.edit(message, content));
 }
 
 /** Deletes a message for everybody; for a while, and as long as there is no connection, that can be taken back. */

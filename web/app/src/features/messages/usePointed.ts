@@ -38,6 +38,11 @@ export function usePointed(bar: RefObject<HTMLElement | null>, part: string): Po
       const next = messageAt(event.target, part);
       setPointed((before) => (before?.element === next?.element ? before : next));
     };
+    // This code loads lazily, so the pointer or the focus may already be on a message.
+    if (matchMedia("(any-hover: hover)").matches) {
+      const hovered = document.querySelector(`${part} ${MESSAGE}:hover`);
+      setPointed(messageAt(document.activeElement, part) ?? messageAt(hovered, part));
+    }
     document.addEventListener("pointerover", point);
     document.addEventListener("focusin", point);
     return () => {

@@ -1,7 +1,7 @@
 import type { NotificationSettings as Settings } from "@kodama/client";
 import { useEffect, useState } from "react";
 import { useAction } from "../../chat/action";
-import { useChat } from "../../chat/context";
+import { useChat, useChatState } from "../../chat/context";
 import { prefer, type Sound, usePreferences } from "../../chat/preferences";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
@@ -9,7 +9,6 @@ import { Choice } from "../../ui/Choice";
 import { Days } from "../../ui/Days";
 import { ErrorNotice } from "../../ui/Notice";
 import { Setting, Switch } from "../../ui/Setting";
-import { changeGeneral, readGeneral, useGeneral } from "./general";
 import { type PushState, pushState, turnOff, turnOn } from "./push";
 import { play } from "./sound";
 
@@ -17,11 +16,19 @@ import { play } from "./sound";
 export default function NotificationSettings() {
   const chat = useChat();
   const t = useT();
-  const { api } = chat.client;
-  const settings = useGeneral((state) => state.settings);
+  const { store, client } = chat;
+  const settings = useChatState((state) => state.notificationSettings);
   const saving = useAction();
-  useEffect(() => void readGeneral(api), [api]);
-  const save = (changed: Settings) => void saving.run(() => changeGeneral(api, changed));
+  const save = (changed: Settings) =>
+    void saving.run(async () => {
+      store.setState({ notificationSettings: changed });
+      try {
+        await client.api.setNotificationSettings(changed);
+      } catch (error) {
+        store.setState({ notificationSettings: settings });
+        throw error;
+      }
+    });
   return (
     <>
       <OnThisDevice />

@@ -1,43 +1,36 @@
-import type { Notify, RoomNotificationSettings } from "@kodama/client";
-import { Bell, BellOff } from "lucide-react";
-import { useCallback, useEffect } from "react";
+import type { Notify, Room, RoomNotificationSettings } from "@kodama/client";
+import { Bell, BellOff, CheckCheck } from "lucide-react";
 import { useAction } from "../../chat/action";
 import { useChat, useChatState } from "../../chat/context";
+import { markRoomRead } from "../../chat/markAsRead";
+import { withUpdate } from "../../chat/rooms";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
 import { Choice } from "../../ui/Choice";
 import { ErrorNotice } from "../../ui/Notice";
-import { useGeneral } from "./general";
 
 const MUTE_HOURS = 8;
 
 /** What the person is notified of in one room; saved at once. */
-export default function RoomNotifications({ roomId }: { readonly roomId: string }) {
+export default function RoomNotifications({ room }: { readonly room: Room }) {
   const t = useT();
   const dates = useDates();
   const chat = useChat();
   const { api } = chat.client;
-  const settings = useChatState((state) => state.notify.get(roomId));
+  const { roomId, notificationSettings: settings = {} } = room;
   // What is chosen for all rooms holds here too, until something else is chosen here.
-  const general = useGeneral((state) => state.settings?.level ?? "all");
+  const general = useChatState((state) => state.notificationSettings?.level ?? "all");
   const saving = useAction();
-  const learn = useCallback(
-    (known: RoomNotificationSettings) =>
-      chat.store.setState((state) => ({ notify: new Map(state.notify).set(roomId, known) })),
-    [chat, roomId],
-  );
-  useEffect(() => {
-    // Without them there is nothing to choose.
-    api.roomNotificationSettings(roomId).then(learn, () => undefined);
-  }, [api, roomId, learn]);
-  if (settings === undefined) {
-    return null;
-  }
+  const marking = useAction();
+  const error = saving.error ?? marking.error;
   const save = (changed: RoomNotificationSettings) =>
     void saving.run(async () => {
       await api.setRoomNotificationSettings(roomId, changed);
-      learn(changed);
+      chat.rooms.invalidate(roomId);
+      chat.store.setState(({ rooms }) => ({
+        rooms: withUpdate(rooms, roomId, (known) => ({ ...known, notificationSettings: changed })),
+      }));
     });
   const mutedUntil = settings.mutedUntil ? new Date(settings.mutedUntil) : null;
   const isMuted = mutedUntil !== null && mutedUntil.getTime() > Date.now();
@@ -70,7 +63,21 @@ export default function RoomNotifications({ roomId }: { readonly roomId: string 
             : t("notify.mute", { hours: MUTE_HOURS })}
         </span>
       </Button>
-      {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
+      {(room.unread > 0 || !!room.unreadMentions) && (
+        <div>
+          <Button
+            kind="quiet"
+            size="small"
+            busy={marking.busy}
+            onClick={() => void marking.run(() => markRoomRead(chat, room))}
+            className="-ml-2.5"
+          >
+            <CheckCheck size={18} strokeWidth={1.75} aria-hidden="true" />
+            <span>{t("room.markRead")}</span>
+          </Button>
+        </div>
+      )}
+      {error !== null && <ErrorNotice>{error}</ErrorNotice>}
     </section>
   );
 }

@@ -1,14 +1,10 @@
+import type { Room } from "@kodama/client";
 import { useEffect } from "react";
 import { useTeamName } from "../../browser/teamName";
 import { useChat, useChatState } from "../../chat/context";
 import { isMuted } from "../../chat/names";
-import { usePreferences } from "../../chat/preferences";
-import { readGeneral, useGeneral } from "./general";
-import { play } from "./sound";
-import { isWorthASound } from "./worth";
 
-/** Messages that come together make one sound. */
-const PAUSE_MS = 1_500;
+const MAX_TIMER_MS = 2 ** 31;
 
 /**
  * Tells of what is new while the page is open: by a sound where it is not looked at, by the tab's title
@@ -16,42 +12,22 @@ const PAUSE_MS = 1_500;
  */
 export function useNews(openRoomId: string | undefined): void {
   const chat = useChat();
-  useEffect(() => void readGeneral(chat.client.api), [chat]);
-  useEffect(() => {
-    let playedAt = Number.NEGATIVE_INFINITY;
-    return chat.client.on("message", (message) => {
-      const { rooms, notify, self } = chat.store.getState();
-      const general = useGeneral.getState().settings;
-      const now = new Date();
-      const isSeen = message.roomId === openRoomId && document.hasFocus();
-      if (
-        general !== null &&
-        !isSeen &&
-        now.getTime() - playedAt > PAUSE_MS &&
-        isWorthASound({
-          message,
-          room: rooms.get(message.roomId),
-          self,
-          general,
-          own: notify.get(message.roomId),
-          now,
-        })
-      ) {
-        playedAt = now.getTime();
-        void inOneTab(() => play(usePreferences.getState().sound));
-      }
-    });
-  }, [chat, openRoomId]);
+  useEffect(
+    () =>
+      chat.client.on("message", (message) => {
+        if (message.roomId !== openRoomId || !document.hasFocus()) {
+          import("./announce").then(
+            ({ announce }) => announce(message, chat.store.getState()),
+            () => undefined, // The title and the sidebar still show the message.
+          );
+        }
+      }),
+    [chat, openRoomId],
+  );
 
   const team = useTeamName((state) => state.name);
-  const unread = useChatState((state) => {
-    let count = 0;
-    for (const { roomId, unread } of state.rooms.values()) {
-      count +=
-        unread > 0 && (state.calls.has(roomId) || !isMuted(state.notify.get(roomId))) ? 1 : 0;
-    }
-    return count;
-  });
+  const unread = useChatState(({ rooms }) => [...rooms.values()].filter(hasNews).length);
+  useMuteExpiry();
   useEffect(() => {
     document.title = unread > 0 ? `(${unread}) ${team}` : team;
     // Only what is installed has an icon with a number.
@@ -63,16 +39,28 @@ export function useNews(openRoomId: string | undefined): void {
   }, [unread, team]);
 }
 
-/** Where several tabs are open, the first to hear of it does it. */
-async function inOneTab(act: () => void): Promise<void> {
-  try {
-    await navigator.locks.request("kodama.sound", { ifAvailable: true }, async (lock) => {
-      if (lock !== null) {
-        act();
-        await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+/** A mention counts even in a muted room. */
+function hasNews(room: Room): boolean {
+  return !!room.unreadMentions || (room.unread > 0 && !isMuted(room.notificationSettings));
+}
+
+/** Reloads the rooms when a timed mute ends, which the server does not announce. */
+function useMuteExpiry(): void {
+  const { rooms } = useChat();
+  const endsAt = useChatState((state) =>
+    Math.min(
+      ...[...state.rooms.values()]
+        .map((room) => Date.parse(room.notificationSettings?.mutedUntil ?? ""))
+        .filter((time) => time > Date.now()),
+    ),
+  );
+  useEffect(() => {
+    const waitMs = endsAt - Date.now();
+    const timer = waitMs < MAX_TIMER_MS ? setTimeout(() => rooms.loadSoon(), waitMs) : undefined;
+    return () => {
+      if (Date.now() < endsAt) {
+        clearTimeout(timer);
       }
-    });
-  } catch {
-    act(); // There are none, or this browser refuses them: then each tab is alone.
-  }
+    };
+  }, [rooms, endsAt]);
 }

@@ -12,7 +12,10 @@ const sent = {
   own: undefined,
   now: NOON,
 } as const;
-const called = { ...sent, message: message(1, { content: "@ann, hello" }) };
+const called = {
+  ...sent,
+  message: message(1, { content: "@ann, hello", mentions: [{ from: 0, to: 4, userId: SELF }] }),
+};
 
 test.each([
   ["what is said", sent, true],

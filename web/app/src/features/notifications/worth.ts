@@ -5,8 +5,8 @@ import type {
   RoomNotificationSettings,
   Self,
 } from "@kodama/client";
-import { names } from "../../chat/calls";
 import { clockAt } from "../../chat/hours";
+import { mentionsUser } from "../../chat/mentions";
 import { isMuted } from "../../chat/names";
 
 /** Whether a message is worth a sound, by what the person has chosen in general and for its room. */
@@ -33,7 +33,7 @@ export function isWorthASound({
     case "all":
       return true;
     case "mentions":
-      return room?.roomType === "direct" || names(message, self);
+      return room?.roomType === "direct" || mentionsUser(message, self.userId);
     case "none":
       return false;
   }

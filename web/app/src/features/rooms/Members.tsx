@@ -6,7 +6,7 @@ import { useAction } from "../../chat/action";
 import { useChat, useChatState } from "../../chat/context";
 import { match } from "../../chat/fold";
 import { byRank, NO_MEMBERS } from "../../chat/members";
-import { useOnline } from "../../chat/names";
+import { nameOf, useOnline } from "../../chat/names";
 import { StatusSign } from "../../chat/StatusSign";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { named, Sentence } from "../../i18n/Sentence";
@@ -40,6 +40,11 @@ export function Members({
     [displayName, username, reading].some((name) => match(name, filter) !== undefined),
   );
   const bots = shown.filter(({ bot }) => bot);
+  // The confirmation must say which of two users with the same name is meant.
+  const withFullName = (member: Member) => ({
+    ...member,
+    displayName: nameOf(chat.store.getState(), member.userId) ?? member.displayName,
+  });
   const item = (member: Member) => (
     <li
       key={member.userId}
@@ -57,8 +62,8 @@ export function Members({
             navigate({ page: "room", roomId });
           })
         }
-        onRemove={() => onRemove(member)}
-        onHandOver={() => onHandOver(member)}
+        onRemove={() => onRemove(withFullName(member))}
+        onHandOver={() => onHandOver(withFullName(member))}
       />
     </li>
   );
@@ -130,6 +135,7 @@ function MemberItem({
   const connected = useChatState((state) => state.connection.status === "online");
   const isSelf = member.userId === selfId;
   const present = useOnline(member.userId);
+  const name = useChatState((state) => nameOf(state, member.userId)) ?? member.displayName;
   const mayChangeRole = room.role === "owner" && member.role !== "owner" && !member.bot;
   const mayRemove =
     room.roomType !== "direct" &&
@@ -137,7 +143,7 @@ function MemberItem({
     member.role !== "owner" &&
     (room.role === "owner" || room.role === "admin");
   // Most programs do not read what is written to them alone; who knows one that does finds it by its name.
-  const mayMessage = !isSelf && !member.bot && room.roomType !== "direct";
+  const mayMessage = !isSelf && !member.bot && !member.deactivated && room.roomType !== "direct";
   return (
     <div className="flex min-h-13 items-center gap-3 rounded-lg px-3 py-1.5">
       <Avatar id={member.userId} name={member.displayName} online={isSelf ? connected : present} />
@@ -164,7 +170,7 @@ function MemberItem({
       {(mayMessage || mayChangeRole || mayRemove) && (
         <Menu
           trigger={
-            <IconButton label={t("members.actions", { name: member.displayName })}>
+            <IconButton label={t("members.actions", { name })}>
               <Ellipsis size={18} aria-hidden="true" />
             </IconButton>
           }
@@ -184,7 +190,7 @@ function MemberItem({
                 {t("members.makeAdmin")}
               </MenuItem>
             ))}
-          {mayChangeRole && (
+          {mayChangeRole && !member.deactivated && (
             <MenuItem icon={<Crown size={16} />} onSelect={onHandOver}>
               {t("members.handOver")}
             </MenuItem>

@@ -113,7 +113,7 @@ function PersonItem({ user, onChoose }: { readonly user: User; readonly onChoose
           <BotSign userId={user.userId} />
         </span>
         <span translate="no" className="block truncate text-fine text-ink-faint">
-          {doing || `@${user.username}`}
+          {doing ? `@${user.username} · ${doing}` : `@${user.username}`}
         </span>
       </span>
     </button>

@@ -3,6 +3,7 @@ import { Check, X } from "lucide-react";
 import { useCallback, useId, useRef, useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { describe } from "../../chat/errors";
+import { fold } from "../../chat/fold";
 import { BotSign } from "../../chat/StatusSign";
 import { useSearch } from "../../chat/search";
 import { useT } from "../../i18n/i18n";
@@ -38,8 +39,16 @@ export function PeoplePicker({
   );
   const found = useSearch<User>(query.trim(), find);
   // One who is chosen alone is talked to, which most programs do not understand.
-  const shown = found.items.filter((user) => user.userId !== selfId && !(single && user.bot));
+  const shown = found.items.filter(
+    (user) => user.userId !== selfId && !user.deactivated && !(single && user.bot),
+  );
   const isChosen = (user: User) => chosen.some((other) => other.userId === user.userId);
+  const labelOf = ({ userId, displayName, username }: User) =>
+    [...chosen, ...shown].some(
+      (one) => one.userId !== userId && fold(one.displayName) === fold(displayName),
+    )
+      ? `${displayName} (@${username})`
+      : displayName;
   const choices = useChoices<HTMLDivElement>();
   const field = useRef<HTMLInputElement>(null);
   const toggle = (user: User) => {
@@ -72,11 +81,11 @@ export function PeoplePicker({
               className="inline-flex max-w-full items-center gap-1 rounded-full bg-selected py-0.5 pr-1 pl-3 text-sm"
             >
               <span translate="no" className="truncate">
-                {user.displayName}
+                {labelOf(user)}
               </span>
               <button
                 type="button"
-                aria-label={t("create.people.remove", { name: user.displayName })}
+                aria-label={t("create.people.remove", { name: labelOf(user) })}
                 onClick={() => toggle(user)}
                 className="flex size-7 shrink-0 items-center justify-center rounded-full hover:bg-hover"
               >
@@ -138,7 +147,7 @@ export function PeoplePicker({
                     <span className="min-w-0 flex-1">
                       <span className="flex gap-1.5 text-sm font-medium">
                         <span translate="no" className="truncate">
-                          {user.displayName}
+                          {member ? labelOf(user) : user.displayName}
                         </span>
                         <BotSign userId={user.userId} />
                       </span>

@@ -14,6 +14,7 @@ export function PersonFacts({ user }: { readonly user: User }) {
   const online = useOnline(user.userId);
   const { status, workingHours: hours, reading } = user;
   const clock = hours && clockAt(hours.timeZone, now);
+  const timeOf = (time: string) => dates.time(new Date(`2000-01-01T${time}`));
   const until = status?.until === undefined ? undefined : new Date(status.until);
   const doing = [status?.emoji, status?.text].filter(Boolean).join(" ");
   return (
@@ -27,6 +28,12 @@ export function PersonFacts({ user }: { readonly user: User }) {
         )}
       </div>
       <dl className="mt-4 grid grid-cols-[auto_minmax(0,1fr)] gap-x-5 gap-y-1.5 text-sm [&_dt]:text-ink-faint">
+        {(user.former || user.deactivated) && (
+          <>
+            <dt>{t("person.account")}</dt>
+            <dd>{t(user.former ? "presence.removed" : "presence.deactivated")}</dd>
+          </>
+        )}
         {doing !== "" && (
           <>
             <dt>{t("person.now")}</dt>
@@ -40,14 +47,16 @@ export function PersonFacts({ user }: { readonly user: User }) {
         {hours && (
           <>
             <dt>{t("person.hours")}</dt>
-            <dd>{`${hours.from}–${hours.to}`}</dd>
+            <dd>{`${timeOf(hours.from)}–${timeOf(hours.to)}`}</dd>
           </>
         )}
         {hours && clock && (
           <>
             <dt>{t("person.local")}</dt>
             <dd className="tabular">
-              {isAtWork(hours, now) ? clock.time : t("person.away", { time: clock.time })}
+              {isAtWork(hours, now)
+                ? timeOf(clock.time)
+                : t("person.away", { time: timeOf(clock.time) })}
             </dd>
           </>
         )}

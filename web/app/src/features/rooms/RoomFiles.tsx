@@ -1,10 +1,13 @@
 import type { Message, SentFile } from "@kodama/client";
 import { Download, FileText } from "lucide-react";
-import { useCallback, useEffect } from "react";
+import { useCallback, useEffect, useState } from "react";
 import { useChat } from "../../chat/context";
+import { FileAnchor } from "../../chat/FileAnchor";
+import { FileImage } from "../../chat/FileImage";
 import { useFileLink } from "../../chat/fileLinks";
 import { ListEnd } from "../../chat/ListEnd";
 import { useName } from "../../chat/names";
+import { useFileSource } from "../../chat/useFileSource";
 import { usePages } from "../../chat/usePages";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
@@ -17,21 +20,29 @@ import { Link } from "../../ui/Link";
 /** Enough to find the one from this morning; more are a tap away. */
 const FIRST = 5;
 const MORE = 50;
+const RETRY_MS = 5_000;
 
 /** What people have sent to a room besides text, the newest first; nothing where there is none. */
 export function RoomFiles({ roomId }: { readonly roomId: string }) {
   const t = useT();
   const { client } = useChat();
+  const [attempt, setAttempt] = useState(0);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new function loads the list again
   const load = useCallback(
     async (cursor: string | undefined, signal: AbortSignal) => {
       const range = { limit: cursor === undefined ? FIRST : MORE, cursor };
       const { files, nextCursor } = await client.api.files.list(roomId, range, { signal });
       return { items: files, nextCursor };
     },
-    [client, roomId],
+    [client, roomId, attempt],
   );
   const pages = usePages(load);
   const { items, change } = pages;
+  const hasFailed = items.length === 0 && pages.failure != null;
+  useEffect(() => {
+    const timer = hasFailed ? setTimeout(() => setAttempt(attempt + 1), RETRY_MS) : undefined;
+    return () => clearTimeout(timer);
+  }, [hasFailed, attempt]);
   useEffect(() => {
     const follow = (message: Message) => {
       if (message.roomId === roomId && (message.files || message.messageType === "deleted")) {
@@ -77,22 +88,23 @@ function FileItem({ roomId, file }: { readonly roomId: string; readonly file: Se
   const dates = useDates();
   const today = useToday();
   const sender = useName(file.userId);
-  const { url } = useFileLink(file.fileId);
+  const isDeleted = useFileLink(file.fileId)[0].status === "deleted";
+  const source = useFileSource(file.fileId);
   const preview = file.preview?.[0];
   return (
     <div className="relative flex min-h-13 items-center gap-3 rounded-lg px-3 py-1.5 hover:bg-hover">
       <span className="flex size-10 shrink-0 items-center justify-center overflow-hidden rounded-lg bg-wash text-ink-soft">
-        {url && preview !== undefined ? (
-          <img
-            src={`${url}&preview=${preview}`}
-            alt=""
-            loading="lazy"
+        {preview !== undefined && (
+          <FileImage
+            source={source}
+            sources={(url) => ({ src: `${url}&preview=${preview}` })}
             className={cx(
               "size-full object-cover",
               file.contentType === "application/pdf" && "object-top",
             )}
           />
-        ) : (
+        )}
+        {(preview === undefined || !source.url || source.hasFailed) && (
           <FileText size={20} aria-hidden="true" />
         )}
       </span>
@@ -108,15 +120,16 @@ function FileItem({ roomId, file }: { readonly roomId: string; readonly file: Se
           <bdi translate="no">{sender}</bdi>
           <span>{` · ${dates.brief(new Date(file.timestamp), today)} · ${size(file.size)}`}</span>
         </p>
+        {isDeleted && <p className="text-xs text-ink-soft">{t("file.deleted")}</p>}
       </div>
-      <a
-        href={url}
-        download={file.name}
-        aria-label={t("file.save", { name: file.name })}
-        className="relative z-1 flex size-9 shrink-0 items-center justify-center rounded-lg text-ink-soft hover:bg-press max-md:size-11"
-      >
-        <Download size={18} aria-hidden="true" />
-      </a>
+      {!isDeleted && (
+        <FileAnchor
+          file={file}
+          className="relative z-1 flex size-9 shrink-0 items-center justify-center rounded-lg text-ink-soft hover:bg-press max-md:size-11"
+        >
+          <Download size={18} aria-hidden="true" />
+        </FileAnchor>
+      )}
     </div>
   );
 }

@@ -1,11 +1,12 @@
 import type { Room } from "@kodama/client";
 import { Archive, BellOff, Hash, Lock, Pencil } from "lucide-react";
 import { memo, useEffect, useRef } from "react";
+import type { Route } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
 import { isMuted, useName, useOnline, useRoomName } from "../../chat/names";
+import { usePreview } from "../../chat/preview";
 import { StatusSign } from "../../chat/StatusSign";
 import { useT } from "../../i18n/i18n";
-import { usePlainText } from "../../markdown/parse";
 import { Avatar } from "../../ui/Avatar";
 import { CHOICE } from "../../ui/choices";
 import { cx } from "../../ui/classes";
@@ -35,15 +36,15 @@ export const RoomItem = memo(function RoomItem({
 }) {
   const t = useT();
   const name = useRoomName(room);
-  const call = useChatState((state) => state.calls.get(room.roomId));
-  const muted = useChatState((state) => isMuted(state.notify.get(room.roomId)));
+  const mention = room.mentions?.[0];
+  const muted = isMuted(room.notificationSettings);
   const draft = useHasDraft(room, open);
   const item = useFacts(room);
-  const news = room.unread > 0 && !open && (call !== undefined || !muted);
+  const news = mention !== undefined || (room.unread > 0 && !open && !muted);
   return (
     <Link
       {...CHOICE}
-      to={{ page: "room", roomId: room.roomId }}
+      to={routeTo(room)}
       {...(how && { how })}
       aria-current={open ? "page" : undefined}
       title={rail ? name : undefined}
@@ -64,7 +65,7 @@ export const RoomItem = memo(function RoomItem({
           <bdi className="truncate">{name}</bdi>
           {room.peer && <StatusSign userId={room.peer.userId} />}
         </span>
-        {news && <Preview room={room} />}
+        {news && room.unread > 0 && <Preview room={room} />}
       </span>
       {draft && !rail && (
         <Pencil size={14} role="img" aria-label={t("sidebar.draft")} className="shrink-0" />
@@ -73,14 +74,25 @@ export const RoomItem = memo(function RoomItem({
         <BellOff size={15} role="img" aria-label={t("sidebar.muted")} className="shrink-0" />
       )}
       {news &&
-        (call ? (
-          <Caller userId={call.userId} count={call.count} rail={rail} />
+        (mention ? (
+          <Caller userId={mention.userId ?? ""} count={room.unreadMentions ?? 0} rail={rail} />
         ) : (
           <Unread count={room.unread} rail={rail} />
         ))}
     </Link>
   );
 });
+
+/** A room opens at its first unread message or, if it has none, at its oldest unread mention. */
+export function routeTo({ roomId, unread, mentions }: Room): Route {
+  const { seq, threadSeq } = (unread === 0 && mentions?.at(-1)) || {};
+  return {
+    page: "room",
+    roomId,
+    ...(seq && { seq }),
+    ...(threadSeq && { panel: "thread", root: threadSeq }),
+  };
+}
 
 /** Rooms on the screen are asked what the list does not tell. */
 function useFacts(room: Room) {
@@ -225,7 +237,7 @@ function Unread({ count, rail }: { readonly count: number; readonly rail: boolea
 function Preview({ room }: { readonly room: Room }) {
   const t = useT();
   const message = room.lastMessage;
-  const plain = usePlainText(message?.content.slice(0, 300) ?? "");
+  const plain = usePreview(message);
   if (message === undefined) {
     return null;
   }

@@ -1,16 +1,17 @@
 import type { Room } from "@kodama/client";
 import { Compass, Plus } from "lucide-react";
-import { type ReactNode, useEffect, useRef } from "react";
-import { useAction } from "../../chat/action";
+import { type ReactNode, Suspense } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
 import { cx } from "../../ui/classes";
+import { later } from "../../ui/later";
 import { Empty } from "../../ui/Notice";
-import { Spinner } from "../../ui/Spinner";
 import type { CreateKind } from "./CreateDialog";
 import type { Sections } from "./places";
 import { LINE, RoomItem } from "./RoomItem";
+
+const MoreRooms = later(() => import("./MoreRooms"));
 
 /** The rooms in their sections, each room in one line. */
 export function RoomList({
@@ -32,6 +33,7 @@ export function RoomList({
   const t = useT();
   const chat = useChat();
   const status = useChatState((state) => state.roomsStatus);
+  const hasMore = useChatState((state) => state.roomsCursor !== undefined);
   const shown = { openRoomId, rail };
   const none = rooms.unread.length + rooms.channels.length + rooms.directs.length === 0;
   return (
@@ -80,7 +82,7 @@ export function RoomList({
           </Section>
         </>
       )}
-      <MoreRooms />
+      <Suspense>{hasMore && <MoreRooms />}</Suspense>
     </div>
   );
 }
@@ -164,46 +166,6 @@ function First({
     >
       {children}
     </button>
-  );
-}
-
-/** Reads the next page of rooms when its end of the list comes near. */
-function MoreRooms() {
-  const t = useT();
-  const chat = useChat();
-  const cursor = useChatState((state) => state.roomsCursor);
-  const loading = useAction();
-  const { run } = loading;
-  const end = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    const element = end.current;
-    if (element === null || cursor === undefined || typeof IntersectionObserver === "undefined") {
-      return;
-    }
-    const observer = new IntersectionObserver(
-      (entries) => {
-        if (entries.some((entry) => entry.isIntersecting)) {
-          void run(() => chat.rooms.loadMore());
-        }
-      },
-      { rootMargin: "200px" },
-    );
-    observer.observe(element);
-    return () => observer.disconnect();
-  }, [chat, cursor, run]);
-  if (cursor === undefined) {
-    return null;
-  }
-  return (
-    <div ref={end} className="flex justify-center p-3">
-      {loading.error === null ? (
-        <Spinner label={t("app.loading")} />
-      ) : (
-        <Button kind="quiet" onClick={() => void run(() => chat.rooms.loadMore())}>
-          {t("app.more")}
-        </Button>
-      )}
-    </div>
   );
 }
 

@@ -15,6 +15,7 @@ import { later } from "../../ui/later";
 import { Menu, MenuItem, MenuSeparator } from "../../ui/Menu";
 import type { CreateKind } from "./CreateDialog";
 import { NOWHERE, place, type Sections, sections } from "./places";
+import { routeTo } from "./RoomItem";
 import { RoomList } from "./RoomList";
 
 const BrowseDialog = later(() => import("./BrowseDialog"));
@@ -50,7 +51,7 @@ export function Sidebar({
   const choices = useChoices<HTMLElement>();
   useEffect(() => {
     const go = (next: (typeof all)[number] | undefined) =>
-      next !== undefined && navigate({ page: "room", roomId: next.roomId });
+      next !== undefined && navigate(routeTo(next));
     return onCommands({
       previousRoom: () => go(nextRoom(all, openRoomId, -1)),
       nextRoom: () => go(nextRoom(all, openRoomId, 1)),
@@ -146,17 +147,15 @@ function NewMenu({ onChoose }: { readonly onChoose: (dialog: CreateKind | "brows
 /** The person's rooms where they stand; they move only when another room is opened. */
 function useSections(openRoomId: string | undefined): Sections {
   const rooms = useChatState((state) => state.rooms);
-  const calls = useChatState((state) => state.calls);
-  const notify = useChatState((state) => state.notify);
   const language = useLanguage((state) => state.language);
   const places = useRef(NOWHERE);
   return useMemo(() => {
     const own = byActivity(rooms);
     places.current = place(places.current, own, {
       openRoomId,
-      isCalled: (roomId) => calls.has(roomId),
-      isMuted: (roomId) => isMuted(notify.get(roomId)),
+      isCalled: (roomId) => !!rooms.get(roomId)?.unreadMentions,
+      isMuted: (roomId) => isMuted(rooms.get(roomId)?.notificationSettings),
     });
     return sections(own, places.current, language);
-  }, [rooms, calls, notify, openRoomId, language]);
+  }, [rooms, openRoomId, language]);
 }

@@ -10,16 +10,17 @@ import { Members } from "./Members";
 import { PeoplePicker } from "./PeoplePicker";
 
 const BEN = member("ben");
+const GONE = member("gone", { deactivated: true });
 const BUILDS = member("builds", { bot: true });
 
 function show(children: React.ReactNode) {
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
-  const byId = new Map([BUILDS, BEN].map((one) => [one.userId, one]));
+  const byId = new Map([BUILDS, BEN, GONE].map((one) => [one.userId, one]));
   store.setState({
     members: new Map([["r1", { status: "ready", byId, complete: true }]]),
     people: byId,
   });
-  const people = { find: async () => [BUILDS, BEN] };
+  const people = { find: async () => [BUILDS, BEN, GONE] };
   const chat = { store, people } as unknown as Chat;
   render(<ChatProvider value={chat}>{children}</ChatProvider>);
 }
@@ -48,4 +49,17 @@ test.each([
   await screen.findByText("@ben");
   const shown = screen.getAllByText(/^@/).map((name) => name.textContent);
   expect(shown).toEqual(names.map((name) => `@${name}`));
+});
+
+test("a deactivated member is marked", () => {
+  show(<Members room={room()} onInvite={vi.fn()} onRemove={vi.fn()} onHandOver={vi.fn()} />);
+  expect(screen.getByText("Deactivated").closest("li")).toHaveTextContent("@gone");
+});
+
+test("chosen users with the same name are shown with their usernames", async () => {
+  const namesake = member("ben2", { displayName: "ben" });
+  show(<PeoplePicker chosen={[BEN, namesake]} onChange={vi.fn()} />);
+  await screen.findByText("@ben");
+  expect(screen.getByText("ben (@ben)")).toBeVisible();
+  expect(screen.getByText("ben (@ben2)")).toBeVisible();
 });

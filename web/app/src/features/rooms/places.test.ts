@@ -39,6 +39,19 @@ test("a room that is read stays until the next one is opened", () => {
   expect(shown(next, after)).toEqual([["tea", "general"], [], ["few", "mei", "ken"]]);
 });
 
+test("a room that is read on another device leaves the unread section at once", () => {
+  const after = rooms.map((one) => (one.roomId === "tea" ? read(one) : one));
+
+  expect(place(place(NOWHERE, rooms, CALM), after, CALM)).toEqual(place(NOWHERE, after, CALM));
+});
+
+test("a room with an unread mention is unread even if its messages are read", () => {
+  const calm = rooms.map(read);
+  const places = place(NOWHERE, calm, { ...CALM, isCalled: (id) => id === "tea" });
+
+  expect(shown(places, calm)[0]).toEqual(["tea"]);
+});
+
 test("what arrives in the open room moves nothing", () => {
   const calm = rooms.map(read);
   const before = place(NOWHERE, calm, { ...CALM, openRoomId: "mei" });

@@ -25,7 +25,7 @@ export interface Facts {
 }
 
 /**
- * Puts each room in its place. What becomes unread comes up at once; whatever else would move waits
+ * Puts each room in its place. Rooms enter and leave the unread section at once; whatever else would move waits
  * until the next room is opened, so that nothing moves under the eyes of who looks.
  */
 export function place(before: Places, rooms: readonly Room[], facts: Facts): Places {
@@ -38,14 +38,11 @@ export function place(before: Places, rooms: readonly Room[], facts: Facts): Pla
     const now = room.lastMessage?.timestamp ?? room.createdAt ?? "";
     activity.set(roomId, anew ? now : (before.activity.get(roomId) ?? now));
     const called = isCalled(roomId);
-    const isNews = room.unread > 0 && (called || !isMuted(roomId));
+    const isNews = called || (room.unread > 0 && !isMuted(roomId));
     const isOpen = roomId === openRoomId;
     const was = before.unread.get(roomId);
-    // That a room is muted may be known only after the rooms are.
-    const stays = isOpen
-      ? was?.group === 0 || !isMuted(roomId)
-      : !anew && !isNews && !isMuted(roomId);
-    if (was && stays) {
+    // Only the open room keeps its place once it has nothing unread.
+    if (was && isOpen && (was.group === 0 || !isMuted(roomId))) {
       unread.set(roomId, was);
     } else if (isNews && (!isOpen || anew)) {
       unread.set(roomId, {

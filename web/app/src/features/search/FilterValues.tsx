@@ -4,7 +4,6 @@ import { type ReactNode, useCallback, useId } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { match } from "../../chat/fold";
 import { roomName, searchedAs } from "../../chat/names";
-import { KINDS, type Part } from "../../chat/query";
 import { byActivity } from "../../chat/rooms";
 import { useSearch } from "../../chat/search";
 import { useDates } from "../../i18n/dates";
@@ -13,6 +12,7 @@ import { useToday } from "../../i18n/today";
 import { Avatar } from "../../ui/Avatar";
 import { CHOICE } from "../../ui/choices";
 import { DAYS, dayOf, daysAgo, withValue } from "./filters";
+import { KINDS, type Part } from "./parts";
 
 const MOST = 6;
 const ICONS = { file: File, image: Image, link: Link2 } as const;

@@ -19,7 +19,7 @@ export function FoundMessages({ scroller }: { readonly scroller: RefObject<HTMLE
   const t = useT();
   const { search } = useChat();
   const state = useStore(search.store);
-  const { messages, searching, failure, cursor, found, sort } = state;
+  const { messages, searching, failure, cursor, found, sort, incomplete } = state;
   useRooms(messages);
   const count = messages.length;
   const said = t(cursor === undefined ? "search.count" : "search.count.more", { count });
@@ -33,6 +33,11 @@ export function FoundMessages({ scroller }: { readonly scroller: RefObject<HTMLE
             ? t("search.count.none")
             : said}
       </p>
+      {incomplete && found !== "" && (
+        <p role="status" className="py-1 text-sm text-ink-soft">
+          {t("search.incomplete")}
+        </p>
+      )}
       {count > 0 && (
         <>
           <div className="flex flex-wrap items-center justify-between gap-2 pt-4 pb-1">
@@ -60,7 +65,7 @@ export function FoundMessages({ scroller }: { readonly scroller: RefObject<HTMLE
       {isNone && (
         <Empty
           icon={<SearchX size={22} aria-hidden="true" />}
-          title={t("search.messages.none", { query: found })}
+          title={t("search.messages.none", { query: found.replace(/^(.{80}).+/su, "$1…") })}
           {...(/\s/u.test(found) && { hint: t("search.none.hint") })}
         />
       )}

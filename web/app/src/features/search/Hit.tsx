@@ -3,6 +3,8 @@ import { Paperclip } from "lucide-react";
 import { memo, useMemo } from "react";
 import { useStore } from "zustand";
 import { useChat, useChatState } from "../../chat/context";
+import { useDisplayNames } from "../../chat/displayNames";
+import { routeOf } from "../../chat/going";
 import { useName, useRoomTitle } from "../../chat/names";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
@@ -20,7 +22,7 @@ export const Hit = memo(function Hit({ message }: { readonly message: FoundMessa
   const dates = useDates();
   const today = useToday();
   const { search } = useChat();
-  const { roomId, seq, userId, messageId, timestamp, messageType, threadSeq, files } = message;
+  const { roomId, userId, messageId, timestamp, messageType, threadSeq, files } = message;
   const name = useName(userId);
   const room = useChatState((state) => state.rooms.get(roomId));
   const at = new Date(timestamp);
@@ -41,7 +43,7 @@ export const Hit = memo(function Hit({ message }: { readonly message: FoundMessa
     <Link
       {...READING}
       {...person(userId)}
-      to={{ page: "room", roomId, seq }}
+      to={routeOf(message)}
       data-message={messageId}
       onFocus={keep}
       onClick={keep}
@@ -88,8 +90,9 @@ function Where({ room, isTheirs }: { readonly room: Room; readonly isTheirs: boo
 
 function Words({ message }: { readonly message: FoundMessage }) {
   const reader = useReader();
+  const shown = useDisplayNames(message);
   // biome-ignore lint/correctness/useExhaustiveDependencies: read anew once it can be
-  const pieces = useMemo(() => passage(message, readingOf), [message, reader]);
+  const pieces = useMemo(() => passage(shown, readingOf), [shown, reader]);
   return (
     <span
       dir="auto"

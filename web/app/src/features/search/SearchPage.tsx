@@ -8,13 +8,11 @@ import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { useChoices } from "../../ui/choices";
 import { isComposing } from "../../ui/composing";
+import { Loading } from "../../ui/Loading";
 import { later } from "../../ui/later";
 import type { RoomSlot } from "./SearchRooms";
 
 const SearchResults = later(() => import("./SearchResults"));
-
-/** The longest that the server takes. */
-const MOST = 1_000;
 
 /**
  * One field for people, conversations and messages. It is there at once, so that nothing is lost of what
@@ -73,7 +71,6 @@ export function SearchPage({ Room }: { readonly Room: RoomSlot }) {
             ref={field}
             type="search"
             value={text}
-            maxLength={MOST}
             autoComplete="off"
             autoCapitalize="none"
             spellCheck={false}
@@ -113,7 +110,7 @@ export function SearchPage({ Room }: { readonly Room: RoomSlot }) {
           )}
         </div>
       </search>
-      <Suspense fallback={<div aria-busy="true" className="flex-1" />}>
+      <Suspense fallback={<Loading />}>
         <SearchResults caret={caret} onWrite={write} Room={Room} />
       </Suspense>
     </main>

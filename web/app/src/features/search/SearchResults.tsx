@@ -1,12 +1,13 @@
 import { useLayoutEffect, useMemo, useRef } from "react";
 import { useStore } from "zustand";
 import { useChat } from "../../chat/context";
-import { partsOf } from "../../chat/query";
+import { useT } from "../../i18n/i18n";
 import { isDesk } from "../../ui/focus";
 import { FilterChips } from "./FilterChips";
 import { FilterValues } from "./FilterValues";
 import { FoundMessages } from "./FoundMessages";
 import { filterAt } from "./filters";
+import { isTooLong, MAX_QUERY, partsOf, wantedOf } from "./parts";
 import { RecentSearches } from "./RecentSearches";
 import { type RoomSlot, SearchRooms } from "./SearchRooms";
 
@@ -21,11 +22,17 @@ export default function SearchResults({
   readonly onWrite: (text: string) => void;
   readonly Room: RoomSlot;
 }) {
+  const t = useT();
   const { search } = useChat();
   const text = useStore(search.store, (state) => state.text);
   const parts = useMemo(() => partsOf(text), [text]);
   const writing = filterAt(parts, caret);
   const scroller = useRef<HTMLDivElement>(null);
+
+  useLayoutEffect(() => {
+    search.toQuery = wantedOf;
+    search.write(search.store.getState().text);
+  }, [search]);
 
   // Who comes back from a message finds everything as it was.
   useLayoutEffect(() => {
@@ -53,7 +60,13 @@ export default function SearchResults({
           <RecentSearches onChoose={onWrite} />
         ) : (
           <>
-            {!parts.some(({ filter }) => filter) && <SearchRooms query={text.trim()} Room={Room} />}
+            {isTooLong(text) ? (
+              <p role="status" className="py-1 text-sm text-ink-soft">
+                {t("search.shortened", { max: MAX_QUERY })}
+              </p>
+            ) : (
+              !parts.some(({ filter }) => filter) && <SearchRooms query={text.trim()} Room={Room} />
+            )}
             <FoundMessages scroller={scroller} />
           </>
         )}

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { partsOf } from "../../chat/query";
 import { DAYS, dayOf, daysAgo, filterAt, isSettled, withFilter, withValue } from "./filters";
+import { partsOf } from "./parts";
 
 const writing = (text: string, caret = text.length) => filterAt(partsOf(text), caret)?.filter;
 
@@ -25,10 +25,20 @@ test("a filter is told in words once it is written, with blanks of any width", (
   expect(["from:mei", 'in:"春 花', "花見 京都"].map(told)).toEqual([0, 0, 0]);
 });
 
+test("only what the server applies as a filter becomes a chip", () => {
+  const isChip = (text: string) =>
+    partsOf(`${text} x`).some((part) => isSettled(part, `${text} x`));
+  const filters = ["after:2026-12", "after:2/29", "before:昨日", "after:2026年12月1日", "in:a"];
+  const words = ["From:", "has:none", "after:5s", "after:2026-02-30", "after:2026-12-01T10:00"];
+  expect(filters.filter(isChip)).toEqual(filters);
+  expect(words.filter(isChip)).toEqual([]);
+});
+
 test("filters are written behind what stands there", () => {
   expect(withFilter("", "from")).toBe("from:");
   expect(withFilter("花見 ", "in", "春 花見")).toBe('花見 in:"春 花見" ');
   expect(withFilter("花見", "has", "file")).toBe("花見 has:file ");
+  expect(withFilter('module "a/b', "has", "file")).toBe('module "a/b" has:file ');
 });
 
 test("a value takes the place of what was written of it", () => {

@@ -1,5 +1,6 @@
-import { type Filter, KINDS, type Part, written } from "../../chat/query";
+import { type Filter, QUOTE, written } from "../../chat/query";
 import type { Key } from "../../i18n/dictionary";
+import { KINDS, type Part } from "./parts";
 
 /** What can be had with one press; without a value it is asked for next. */
 export const OFFERED = [
@@ -31,17 +32,41 @@ export function isWhole({ filter, value }: Part): boolean {
   }
 }
 
+/** The forms of a date that the server's `Days` accepts. */
+const DAY_NAME = /^(today|yesterday|今日|本日|昨日|きのう|きょう|一昨日|おととい)$/u;
+const DAY = /^(?:(\d{4})[-/.年])?(\d{1,2})[-/.月](\d{1,2})日?$|^(\d{4})[-/.年](\d{1,2})月?$/u;
+const LEAP_YEAR = "2000";
+
+/** Whether the server applies it as a filter. Otherwise it searches for its text. */
+function isAccepted(part: Part): boolean {
+  const value = part.value.normalize("NFKC").trim().toLowerCase();
+  switch (part.filter) {
+    case undefined:
+      return false;
+    case "has":
+      return isWhole(part);
+    case "after":
+    case "before": {
+      const found = DAY.exec(value) ?? [];
+      const month = Number(found[2] ?? found[5]) - 1;
+      const date = new Date(Number(found[1] ?? LEAP_YEAR), month, Number(found[3] ?? 1));
+      return date.getMonth() === month || DAY_NAME.test(value);
+    }
+    default:
+      return value !== "";
+  }
+}
+
 /** Whether it is a filter that nobody is writing any more: a blank of any width follows, or its quote has ended. */
 export function isSettled(part: Part, text: string): boolean {
-  return (
-    part.filter !== undefined &&
-    (isWhole(part) || part.isClosed || /^\s/u.test(text.slice(part.to)))
-  );
+  return isAccepted(part) && (isWhole(part) || part.isClosed || /^\s/u.test(text.slice(part.to)));
 }
 
 /** A search with one more filter; without a value it is to be written next. */
 export function withFilter(text: string, filter: Filter, value?: string): string {
-  const before = text.trimEnd();
+  // An unclosed quote would swallow the filter.
+  const isOpen = [...text].filter((letter) => QUOTE.includes(letter)).length % 2 === 1;
+  const before = text.trimEnd() + (isOpen ? '"' : "");
   const added = value === undefined ? `${filter}:` : `${written(filter, value)} `;
   return before === "" ? added : `${before} ${added}`;
 }

@@ -1,7 +1,7 @@
 import type { FoundMessage } from "@kodama/client";
 import { placesOf } from "../../chat/fold";
-import { partsOf } from "../../chat/query";
 import type { Range, Reading } from "../../markdown/tree";
+import { partsOf } from "./parts";
 
 /** Longer texts are looked through up to here. */
 const MOST = 8_000;

@@ -1,6 +1,6 @@
 import type { StoredFiles } from "@kodama/client";
 import { useEffect, useState } from "react";
-import { useChat } from "../../chat/context";
+import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { useSize } from "../../i18n/size";
 import { Setting } from "../../ui/Setting";
@@ -11,9 +11,11 @@ export function OwnFiles() {
   const size = useSize();
   const { api } = useChat().client;
   const [stored, setStored] = useState<StoredFiles>();
+  const isOnline = useChatState((state) => state.connection.status === "online");
+  // biome-ignore lint/correctness/useExhaustiveDependencies: loads again on reconnect
   useEffect(() => {
     api.files.stored().then(setStored, () => undefined); // Nothing is better than a number that is none.
-  }, [api]);
+  }, [api, isOnline]);
   if (stored?.quota === undefined) {
     return null;
   }

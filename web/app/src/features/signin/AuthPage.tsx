@@ -3,6 +3,7 @@ import { Suspense, useState } from "react";
 import { pathOf, type Route } from "../../browser/router";
 import { useT } from "../../i18n/i18n";
 import { Link } from "../../ui/Link";
+import { Loading } from "../../ui/Loading";
 import { later } from "../../ui/later";
 import { AccountForm } from "./AccountForm";
 import { Entrance } from "./Entrance";
@@ -91,7 +92,7 @@ export default function AuthPage({
             <p className="phrases mt-2 text-ink-soft">{t("auth.closed.hint")}</p>
           </div>
         ) : register && domains.length > 0 ? (
-          <Suspense>
+          <Suspense fallback={<Loading />}>
             <AskToJoin baseUrl={session.api.baseUrl} domains={domains} />
           </Suspense>
         ) : (

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { partsOf, wantedOf, without, written } from "./query";
+import { written } from "../../chat/query";
+import { MAX_QUERY, partsOf, wantedOf, without } from "./parts";
 
 const read = (text: string) =>
   partsOf(text).map(({ filter, value, not }) => `${not ? "-" : ""}${filter ?? "word"}=${value}`);
@@ -29,6 +30,28 @@ describe("a search", () => {
     expect(wantedOf("has:im 花見 after:20")).toBe("花見");
     expect(wantedOf('"from: a" has:image after:2026-12')).toBe('"from: a" has:image after:2026-12');
     expect(wantedOf(" in:")).toBe("");
+  });
+
+  it("should read an option as a word, and a filter name of either width as a filter", () => {
+    expect(read("push --force -v ＩＮ：a")).toEqual([
+      "word=push",
+      "word=--force",
+      "-word=v",
+      "in=a",
+    ]);
+  });
+
+  it("should leave pasted text as it is", () => {
+    for (const text of ["error in: main -v", "mail from: a@b has: none after:5 tries", 'a "b']) {
+      expect(wantedOf(text)).toBe(text);
+    }
+    expect(wantedOf("a from: has:file")).toBe("a has:file");
+    expect(wantedOf("a\0b\ud83cc 🌱")).toBe("a b c 🌱");
+  });
+
+  it("should shorten a long text by whole characters and keep its filters", () => {
+    const wanted = wantedOf(`in:a ${"🌱".repeat(2 * MAX_QUERY)} from:mei has:`);
+    expect(wanted).toBe(`in:a ${"🌱".repeat(MAX_QUERY - 14)} from:mei`);
   });
 
   it("should have names with blanks in quotes", () => {

@@ -1,0 +1,30 @@
+import type { Message } from "@kodama/client";
+import { createStore, useStore } from "zustand";
+
+/** The open editor. Its text is a draft, which outlives it. */
+export interface Editing {
+  readonly messageId: string;
+  /** False once the editor has taken the focus, so that scrolling back to it does not take it again. */
+  wantsFocus: boolean;
+}
+
+const open = createStore<Editing | null>(() => null);
+
+/** Returns the open editor if it belongs to this message. */
+export function useEditing(messageId: string): Editing | null {
+  return useStore(open, (editing) => (editing?.messageId === messageId ? editing : null));
+}
+
+/** Opens the editor of a message and closes any other. */
+export function edit({ messageId }: Message): void {
+  open.setState({ messageId, wantsFocus: true }, true);
+}
+
+export function endEdit(): void {
+  open.setState(null, true);
+}
+
+/** The key of a message's unsaved edit in `Drafts`. */
+export function editPlaceOf({ roomId, seq }: Message): string {
+  return `${roomId}/${seq}/edit`;
+}

@@ -1,0 +1,3 @@
+export { MessageEdit } from "./MessageEdit";
+export { UnsentBanner } from "./UnsentBanner";
+export { recoverEntry } from "./unsentTexts";

@@ -1,0 +1,92 @@
+/** Closer to the bottom than this counts as being there; in pixels. */
+const AT_END = 80;
+/** A reply counts as seen once this much of it is on screen: its author and first line; in pixels. */
+const SEEN = 48;
+
+/**
+ * Keeps the scroll position of a thread while its content changes: at the end if it is there, and
+ * otherwise at the reply that is being read.
+ */
+export class ThreadScroll {
+  readonly #list: HTMLElement;
+  readonly #rootSeq: number;
+  /** Whether newer replies exist than the loaded ones, so that the bottom is not the end. */
+  hasAfter = false;
+  #atEnd = false;
+  #scrollTop = 0;
+  #anchor: HTMLElement | undefined;
+  #anchorTop = 0;
+
+  constructor(list: HTMLElement, rootSeq: number) {
+    this.#list = list;
+    this.#rootSeq = rootSeq;
+  }
+
+  get atEnd(): boolean {
+    return this.#atEnd;
+  }
+
+  /** The pixels of content below the screen. */
+  get below(): number {
+    const { scrollHeight, clientHeight, scrollTop } = this.#list;
+    return scrollHeight - clientHeight - scrollTop;
+  }
+
+  /** The `seq` of the newest reply on screen; 0 if there is none. */
+  get newestSeen(): number {
+    return Number(this.#repliesOnScreen().at(-1)?.dataset["seq"] ?? 0);
+  }
+
+  toEnd(): void {
+    this.#list.scrollTop = this.#list.scrollHeight;
+    this.#measure();
+  }
+
+  /** Scrolls an element to the top, or to the middle if it fits on the screen. */
+  to(element: HTMLElement, where: "top" | "middle"): void {
+    const space = this.#list.clientHeight - element.offsetHeight;
+    this.#list.scrollTop = this.#topOf(element) - (where === "top" ? 0 : Math.max(0, space / 2));
+    this.#anchor = element;
+    this.#measure();
+  }
+
+  /** Call after a scroll event and after any change of the content or its size. */
+  update(): void {
+    const list = this.#list;
+    if (this.#atEnd && !this.hasAfter && list.scrollTop >= this.#scrollTop) {
+      list.scrollTop = list.scrollHeight;
+    } else if (this.#anchor?.isConnected) {
+      const shift = this.#topOf(this.#anchor) - this.#anchorTop;
+      // Setting the position needlessly would stop momentum scrolling.
+      if (Math.abs(shift) >= 1) {
+        list.scrollTop += shift;
+      }
+    }
+    this.#measure();
+  }
+
+  #measure(): void {
+    const replies = this.#repliesOnScreen();
+    this.#anchor = replies.find((reply) => reply === this.#anchor) ?? replies[0];
+    this.#anchorTop = this.#anchor ? this.#topOf(this.#anchor) : 0;
+    this.#scrollTop = this.#list.scrollTop;
+    this.#atEnd = !this.hasAfter && this.below < AT_END;
+  }
+
+  /** The distance from the top of the content, which scrolling does not change. */
+  #topOf(element: HTMLElement): number {
+    const list = this.#list;
+    return element.getBoundingClientRect().top - list.getBoundingClientRect().top + list.scrollTop;
+  }
+
+  #repliesOnScreen(): readonly HTMLElement[] {
+    const screen = this.#list.getBoundingClientRect();
+    const replies = this.#list.querySelectorAll<HTMLElement>(
+      `article[data-seq]:not([data-seq="${this.#rootSeq}"])`,
+    );
+    return [...replies].filter((reply) => {
+      const { top, bottom } = reply.getBoundingClientRect();
+      return bottom > screen.top && Math.min(top + SEEN, bottom) <= screen.bottom + 1;
+    });
+  }
+}

@@ -1,0 +1,111 @@
+import { isInRoom, type Message, type Room } from "@kodama/client";
+import { Pin } from "lucide-react";
+import { useEffect, useState } from "react";
+import { navigate } from "../../browser/router";
+import { useChat, useChatState } from "../../chat/context";
+import { routeOf } from "../../chat/going";
+import { useName } from "../../chat/names";
+import { usePreview } from "../../chat/preview";
+import { useT } from "../../i18n/i18n";
+import { withPin } from "./pinned";
+
+/** What is pinned in a room, one at a time: a tap goes to it, and the next one to the one pinned before. */
+export default function PinBar({
+  room,
+  onGo,
+}: {
+  readonly room: Room;
+  readonly onGo: (seq: number) => void;
+}) {
+  const pins = usePins(room.roomId);
+  const [step, setStep] = useState(0);
+  const at = pins.length === 0 ? 0 : step % pins.length;
+  const pin = pins[at];
+  return pin === undefined ? null : (
+    <PinLine
+      pin={pin}
+      place={`${at + 1}/${pins.length}`}
+      onPress={() => {
+        if (isInRoom(pin)) {
+          onGo(pin.seq);
+        } else {
+          navigate(routeOf(pin));
+        }
+        setStep(at + 1);
+      }}
+    />
+  );
+}
+
+function PinLine({
+  pin,
+  place,
+  onPress,
+}: {
+  readonly pin: Message;
+  readonly place: string;
+  readonly onPress: () => void;
+}) {
+  const t = useT();
+  const name = useName(pin.userId);
+  const text = usePreview(pin);
+  return (
+    <button
+      type="button"
+      onClick={onPress}
+      title={t("pins.go")}
+      className="flex min-h-9 w-full shrink-0 items-center gap-2 border-b border-line px-4 text-left text-fine text-ink-soft hover:bg-wash max-md:min-h-11 md:px-5 print:hidden"
+    >
+      <Pin size={15} aria-hidden="true" className="shrink-0" />
+      <span className="sr-only">{t("pins.title")}</span>
+      <bdi translate="no" className="shrink-0 font-semibold">
+        {name}
+      </bdi>
+      <span dir="auto" className="min-w-0 flex-1 truncate">
+        {text}
+      </span>
+      <span translate="no" className="tabular shrink-0 text-xs text-ink-faint">
+        {place}
+      </span>
+    </button>
+  );
+}
+
+/** Pinned last first: read when the room opens and after each connect, and kept as changes come. */
+function usePins(roomId: string): readonly Message[] {
+  const chat = useChat();
+  const online = useChatState((state) => state.connection.status === "online");
+  const [pins, setPins] = useState<readonly Message[]>([]);
+  useEffect(() => {
+    if (!online) {
+      return;
+    }
+    const { client } = chat;
+    /** What was told while the list was being read. */
+    let meanwhile: Message[] | null = [];
+    let isOver = false;
+    const end = client.on("changed", (message) => {
+      if (message.roomId === roomId) {
+        meanwhile?.push(message);
+        setPins((before) => withPin(before, message));
+      }
+    });
+    client.api.changes.pins(roomId).then(
+      (read) => {
+        if (!isOver) {
+          setPins((meanwhile ?? []).reduce(withPin, read));
+        }
+        meanwhile = null;
+      },
+      // What was known stays, until the next connect.
+      () => {
+        meanwhile = null;
+      },
+    );
+    return () => {
+      isOver = true;
+      end();
+    };
+  }, [chat, roomId, online]);
+  return pins;
+}

@@ -1,0 +1,46 @@
+import { useEffect, useRef } from "react";
+import { useAction } from "../../chat/action";
+import { useChat, useChatState } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { Button } from "../../ui/Button";
+import { Spinner } from "../../ui/Spinner";
+
+/** Reads the next page of rooms when its end of the list comes near. */
+export default function MoreRooms() {
+  const t = useT();
+  const chat = useChat();
+  const cursor = useChatState((state) => state.roomsCursor);
+  const loading = useAction();
+  const { run } = loading;
+  const end = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const element = end.current;
+    if (element === null || cursor === undefined || typeof IntersectionObserver === "undefined") {
+      return;
+    }
+    const observer = new IntersectionObserver(
+      (entries) => {
+        if (entries.some((entry) => entry.isIntersecting)) {
+          void run(() => chat.rooms.loadMore());
+        }
+      },
+      { rootMargin: "200px" },
+    );
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [chat, cursor, run]);
+  if (cursor === undefined) {
+    return null;
+  }
+  return (
+    <div ref={end} className="flex justify-center p-3">
+      {loading.error === null ? (
+        <Spinner label={t("app.loading")} />
+      ) : (
+        <Button kind="quiet" onClick={() => void run(() => chat.rooms.loadMore())}>
+          {t("app.more")}
+        </Button>
+      )}
+    </div>
+  );
+}

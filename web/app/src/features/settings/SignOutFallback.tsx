@@ -1,0 +1,16 @@
+import { useChat } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { Button } from "../../ui/Button";
+
+/** Signs out when the settings page, and with it the app's confirmation dialog, cannot be loaded. */
+export function SignOutFallback() {
+  const t = useT();
+  const chat = useChat();
+  const signOut = () => {
+    const count = chat.client.outbox.get().length;
+    if (count === 0 || confirm(t("profile.signOut.unsent", { count }))) {
+      void chat.signOut();
+    }
+  };
+  return <Button onClick={signOut}>{t("profile.signOut")}</Button>;
+}

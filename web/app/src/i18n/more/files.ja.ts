@@ -1,0 +1,23 @@
+import type { Translated } from "../dictionary";
+import type { files as english } from "./files.en";
+
+/** Japanese texts of attachments. */
+export const files: Translated<typeof english> = {
+  "share.title": "共有先を選択",
+  "share.search": "会話を探す",
+  "files.title": "ファイルと画像",
+  "file.show": "{name}を拡大",
+  "file.open": "{name}を開く",
+  "file.save": "{name}を保存",
+  "file.save.failed":
+    "「{name}」をダウンロードできませんでした。接続を確認して、もう一度お試しください。",
+  "file.save.deleted": "「{name}」は削除されたか、アクセスできなくなりました。",
+  "file.deleted": "削除済み、または利用できません",
+  "file.retrying": "読み込めません。再試行しています…",
+  "file.noPreview": "プレビューを表示できません",
+  "file.unplayable": "ここでは再生できません",
+  "file.before": "前の画像",
+  "file.after": "次の画像",
+  "file.large": "原寸で表示",
+  "file.whole": "全体を表示",
+};

@@ -1,0 +1,52 @@
+import type { Translated } from "../dictionary";
+import type { messages as english } from "./messages.en";
+
+/** Japanese texts of message actions, threads, mentions and saved messages. */
+export const messages: Translated<typeof english> = {
+  "thread.label": "返信",
+  "thread.back": "会話へ戻る",
+  "thread.replies": { other: "返信{count}件" },
+  "thread.unread": { other: "新しい返信{count}件" },
+  "thread.last": "最新 {time}",
+  "thread.earlier": "前の返信",
+  "thread.later": "続きの返信",
+  "thread.latest": "最新の返信へ移動",
+  "thread.expired": "このスレッドの最初のメッセージは表示できなくなりました。",
+  "warning.deactivated": "{name}さんは利用停止中のため、メッセージは届きません。",
+  "warning.removed": "このユーザーは削除されたため、メッセージは届きません。",
+  "warning.allDeactivated": "ほかのメンバーは全員利用停止中のため、メッセージは届きません。",
+  "warning.mention.deactivated": "{name}さんは利用停止中のため、通知されませんでした。",
+  "warning.mention.absent": "{name}さんはこの会話に参加していないため、通知されませんでした。",
+  "warning.mention.askAdmin":
+    "{name}さんはこの会話に参加していないため、通知されませんでした。オーナーか管理者に追加を依頼してください。",
+  "warning.mention.direct":
+    "{name}さんはこの会話に参加していないため、通知されませんでした。一緒に話すにはグループを作成してください。",
+  "warning.mention.added":
+    "{name}さんがメンバーになりました。先ほどのメッセージは通知されていないため、もう一度メンションしてください。",
+  "warning.add": "会話に追加",
+  "warning.dismiss": "警告を閉じる",
+  "person.account": "アカウント",
+  "thread.follow": "このスレッドをフォロー",
+  "thread.unfollow": "フォローをやめる",
+  "foryou.mentions": "メンション",
+  "foryou.mentions.none": "メンションはまだありません",
+  "foryou.mentions.hint": "自分の@名前や@allの付いたメッセージが届きます。",
+  "foryou.threads": "スレッド",
+  "foryou.threads.none": "フォロー中のスレッドはありません",
+  "foryou.threads.hint": "自分が始めたり返信したりしたスレッドが並びます。",
+  "saved.none": "あとで見るメッセージはありません",
+  "saved.hint": "メッセージのしおりを押すと、ここに残ります。ほかの人には見えません。",
+  "message.actions": "メッセージの操作",
+  "message.more": "その他",
+  "message.edit.label": "メッセージを編集",
+  "message.edit.save": "保存",
+  "message.unsave": "「あとで」から外す",
+  "message.quoted": "返信先：",
+  "message.copyText": "テキストをコピー",
+  "message.linkCopied": "リンクをコピーしました",
+  "message.copyFailed": "このブラウザーではコピーできません。",
+  "message.reactors": "リアクションした人",
+  "message.reactors.none": "今はだれもいません。",
+  "message.pin": "ピン留め",
+  "message.unpin": "ピン留めを外す",
+};
