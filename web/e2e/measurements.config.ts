@@ -1,5 +1,5 @@
 import { defineConfig } from "vitest/config";
-import { SOURCES } from "./vitest.config.js";
+import { SOURCES } from "./src/sources.js";
 
 /** Figures, for people to read: the same machinery, but nothing that fails. */
 export default defineConfig({

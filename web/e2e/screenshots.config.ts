@@ -1,5 +1,5 @@
 import { defineConfig } from "vitest/config";
-import { SOURCES } from "./vitest.config.js";
+import { SOURCES } from "./src/sources.js";
 
 /** Takes the pictures of `docs/screenshots/`: the same machinery, but no tests. */
 export default defineConfig({

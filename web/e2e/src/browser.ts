@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import {
   type Browser,
   type BrowserContext,
@@ -8,6 +7,7 @@ import {
 } from "playwright-core";
 import { watchForBareText } from "../../app/test/bare-text.js";
 import { PASSWORD } from "./accounts.js";
+import { chromiumPath, headlessShellPath } from "./programs.js";
 import { keepSignIn, type SignsIn, signInOf } from "./sign-ins.js";
 
 const ARGS = [
@@ -21,28 +21,26 @@ const ARGS = [
   "--disable-sync",
 ];
 
-const PROGRAM = {
-  executablePath: process.env["CHROMIUM"] ?? "/usr/bin/chromium",
-  args: ARGS,
-};
-/** The same without tool bars, menus and the like, which cost more than most pages that they surround. */
-const SHELL = `${PROGRAM.executablePath}-headless-shell`;
+/** The upper limit of every wait. It only ends tests that hang. */
+const TIMEOUT_MS = 60_000;
 
-/** Debian's Chromium with a fresh profile; where it is installed, the one that has no windows. */
+/** Starts Chromium with a fresh profile, preferring the headless shell. */
 export function launch(): Promise<Browser> {
-  return existsSync(SHELL)
-    ? chromium.launch({ executablePath: SHELL, args: ARGS.slice(1) })
-    : launchWhole();
+  const executablePath = headlessShellPath();
+  return executablePath ? chromium.launch({ executablePath, args: ARGS.slice(1) }) : launchWhole();
 }
 
 /** The one that people use, which shows notifications too. */
 export function launchWhole(): Promise<Browser> {
-  return chromium.launch(PROGRAM);
+  return chromium.launch({ executablePath: chromiumPath(), args: ARGS });
 }
 
 /** The same with the profile, and so the settings, in a folder. */
-export function launchWith(profile: string): Promise<BrowserContext> {
-  return chromium.launchPersistentContext(profile, { ...PROGRAM, locale: "en-GB" });
+export async function launchWith(profile: string): Promise<BrowserContext> {
+  const options = { executablePath: chromiumPath(), args: ARGS, locale: "en-GB" };
+  const context = await chromium.launchPersistentContext(profile, options);
+  context.setDefaultTimeout(TIMEOUT_MS);
+  return context;
 }
 
 /** A browser window of one person, with storage of its own. */
@@ -79,7 +77,7 @@ export class Visitor {
       reducedMotion: "reduce",
       ...options,
     });
-    context.setDefaultTimeout(20_000);
+    context.setDefaultTimeout(TIMEOUT_MS);
     await context.addInitScript(watchForBareText, true);
     const requested: string[] = [];
     context.on("request", (request) => requested.push(request.url()));
@@ -170,6 +168,11 @@ export async function signOut(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Sign out" }).click();
 }
 
+/** Waits until messages respond to keys and long presses. That code loads after the messages. */
+export async function messageToolsReady(page: Page, part = "#main"): Promise<void> {
+  await page.locator(`${part}[data-message-tools]`).waitFor({ state: "attached" });
+}
+
 export function composer(page: Page) {
   return page.getByRole("textbox", { name: /^Message to / });
 }
@@ -190,6 +193,13 @@ export function delivery(page: Page, text: string, state: string) {
 /** Goes to the newest message; there where it is not in view. Its name tells how many there are till then. */
 export function jump(page: Page) {
   return page.getByRole("button", { name: "Jump to the latest" });
+}
+
+/** Ends the reconnection backoff. The button is absent if the page is already reconnecting. */
+export function connectNow(page: Page): Promise<void> {
+  return page.getByRole("button", { name: "Connect now" }).evaluateAll((buttons: HTMLElement[]) => {
+    buttons[0]?.click();
+  });
 }
 
 /** Writes a message and sends it, on phones too, where Enter alone breaks the line. */
@@ -220,21 +230,13 @@ export async function startDirect(page: Page, username: string): Promise<void> {
 }
 
 /**
- * Opens a menu. What is pressed in the moment in which a menu or a dialog goes away is meant for that
- * one, so it is pressed again where nothing has opened.
+ * Opens a menu. A menu or dialog that has just closed restores the focus from a zero-delay timer,
+ * which would close the new menu. The timer here is queued after that one.
  */
 export async function openMenu(page: Page, press: () => Promise<void>): Promise<void> {
   const menu = page.getByRole("menu");
-  for (let attempt = 1; ; attempt++) {
-    await menu.waitFor({ state: "detached" });
-    await press();
-    try {
-      await menu.waitFor({ timeout: 3_000 });
-      return;
-    } catch (failure) {
-      if (attempt === 5) {
-        throw failure;
-      }
-    }
-  }
+  await menu.waitFor({ state: "detached" });
+  await page.evaluate(() => new Promise((next) => requestAnimationFrame(() => setTimeout(next))));
+  await press();
+  await menu.waitFor();
 }

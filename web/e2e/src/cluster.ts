@@ -5,12 +5,12 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { promisify } from "node:util";
-import { JAR, java, LIMITS } from "./server.js";
+import { JAR, java, LIMITS, NO_DRAIN } from "./server.js";
 
 const LAUNCHER = join(import.meta.dirname, "../../../deploy/local/target/kodama-local.jar");
 /** Always the same, so that what a run that was killed has left is found and stopped by the next. */
 const FOLDER = join(import.meta.dirname, "../target/cluster");
-const UP_MS = 150_000;
+const UP_MS = 300_000;
 /** For all processes, which live for minutes: code is compiled once in them, not for months. */
 const ENVIRONMENT = {
   ...process.env,
@@ -53,7 +53,7 @@ export class KodamaCluster {
     await mkdir(FOLDER, { recursive: true });
     const base = await freeBase();
     const sizes = ["--gateways=2", "--workers=1", "--apis=1"];
-    const settings = LIMITS.map((flag) => `--set=${flag.replace("--", "")}`);
+    const settings = [...LIMITS, NO_DRAIN].map((flag) => `--set=${flag.replace("--", "")}`);
     try {
       await command("up", `--port-base=${base}`, ...sizes, ...settings);
       return new KodamaCluster((await status()).ui);

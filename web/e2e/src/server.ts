@@ -8,7 +8,7 @@ import { setTimeout as pause } from "node:timers/promises";
 
 export const JAR = join(import.meta.dirname, "../../../server/target/kodama.jar");
 const ARCHIVE = join(JAR, "../kodama.jsa");
-const START_MS = 90_000;
+const START_MS = 180_000;
 const STOP_MS = 30_000;
 
 /** Tests come from one address, and sign in and write faster than people. */
@@ -18,6 +18,12 @@ export const LIMITS = [
   "--limits.messages-per-second=1000000",
   "--limits.messages-burst=1000000",
 ];
+
+/** A server that stops does not wait for its clients to move to another one. */
+export const NO_DRAIN = "--gateway.drain=0s";
+
+/** The API key of every server that the tests start. */
+export const API_KEY = "a key for the browser tests";
 
 /** A whole Kodama in a process of its own, on a free port, with its data in a temporary folder. */
 export class KodamaServer {
@@ -56,14 +62,15 @@ export class KodamaServer {
       [
         ...["--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"],
         // It lives for minutes, and code is compiled once in them, not for months.
-        "-XX:TieredStopAtLevel=1",
+        ...["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"],
+        "-Dkodama.test.preview-seconds=60",
         // Classes that an earlier run left in an archive are there at once.
         ...["-XX:+UseCompactObjectHeaders", `-XX:SharedArchiveFile=${ARCHIVE}`, "-Xshare:auto"],
         ...["-Xlog:cds=off", "-Xlog:cds+dynamic=off"],
         ...["-jar", JAR, "run", "--port", String(this.#port), "--http.host", "127.0.0.1"],
-        ...["--data", join(this.#folder, "data"), ...LIMITS, ...flags],
+        ...["--data", join(this.#folder, "data"), ...LIMITS, NO_DRAIN, ...flags],
       ],
-      { stdio: ["ignore", log.fd, log.fd] },
+      { stdio: ["ignore", log.fd, log.fd], env: { ...process.env, KODAMA_API_KEY: API_KEY } },
     );
     this.#process = started;
     await log.close();
@@ -72,7 +79,7 @@ export class KodamaServer {
       if (hasEnded(started) || Date.now() > until) {
         throw new Error(`The server did not become ready:\n${this.#log()}`);
       }
-      await pause(100);
+      await pause(25);
     }
   }
 

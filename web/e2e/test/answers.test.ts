@@ -2,7 +2,15 @@ import { randomUUID } from "node:crypto";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { type Account, account } from "../src/accounts.js";
-import { launch, message, messages, say, sidebar, Visitor } from "../src/browser.js";
+import {
+  launch,
+  message,
+  messages,
+  messageToolsReady,
+  say,
+  sidebar,
+  Visitor,
+} from "../src/browser.js";
 
 const url = inject("url");
 let browser: Browser;
@@ -36,7 +44,9 @@ async function open(path: string, options: BrowserContextOptions = {}): Promise<
 
 const thread = (page: Page) => page.getByRole("complementary", { name: "Thread" });
 
-test("should answer with a quote and in a thread by keyboard, and find again what was put aside", async () => {
+test("should answer with a quote and in a thread by keyboard, and find again what was put aside", {
+  tags: "journey",
+}, async () => {
   const lines = Array.from({ length: 60 }, (_, i) => `Line ${i + 1}`);
   const roomId = await talk("Who has the key?", ...lines);
   // The address of a message leads to it, also by way of signing in.
@@ -45,6 +55,7 @@ test("should answer with a quote and in a thread by keyboard, and find again wha
   await question.waitFor();
   await expect.poll(() => question.evaluate((one) => one === document.activeElement)).toBe(true);
 
+  await messageToolsReady(page);
   await page.keyboard.press("q");
   await say(page, "I have it");
   const quote = message(page, "I have it").getByRole("button", { name: "Who has the key?" });

@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { type Account, account } from "../src/accounts.js";
-import { composer, launch, message, messages, Visitor } from "../src/browser.js";
+import { composer, launch, message, messages, messageToolsReady, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 let browser: Browser;
@@ -36,11 +36,15 @@ async function open(
   const visitor = await Visitor.open(browser, url, options);
   await visitor.comeBack(person, `/r/${roomId}`);
   await messages(visitor.page).first().waitFor();
+  await messageToolsReady(visitor.page);
   return visitor.page;
 }
 
 /** Both look at the room. */
 const both = (roomId: string) => Promise.all([open(ann, roomId), open(ken, roomId)]);
+
+/** Stops the page's `Date`, so that the time to undo a deletion never runs out. */
+const stopClock = (page: Page) => page.clock.setFixedTime(Date.now());
 
 const act = (page: Page, name: string) =>
   page.getByRole("toolbar", { name: "Message actions" }).getByRole("button", { name });
@@ -51,7 +55,9 @@ async function choose(page: Page, text: string, name: string): Promise<void> {
   await page.getByRole("menuitem", { name }).click();
 }
 
-test("should let people react with one tap, and show everybody who did", async () => {
+test("should let people react with one tap, and show everybody who did", {
+  tags: "journey",
+}, async () => {
   const roomId = await talk([ken, "Lunch at noon?"]);
   const [mine, theirs] = await both(roomId);
 
@@ -69,7 +75,27 @@ test("should let people react with one tap, and show everybody who did", async (
   await Promise.all([mine, theirs].map((page) => page.context().close()));
 });
 
-test("should let who wrote a message write it anew, while the next one waits", async () => {
+test("should show the actions of a message that was under the pointer before they loaded", async () => {
+  const roomId = await talk([ken, "Already here"]);
+  const visitor = await Visitor.open(browser, url, { serviceWorkers: "block" });
+  const { page } = visitor;
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route("**/MessageTools-*.js", (route) => released.then(() => route.continue()));
+  await visitor.comeBack(ann, `/r/${roomId}`);
+
+  await message(page, "Already here").hover();
+  release();
+
+  await act(page, "More").waitFor();
+  await page.context().close();
+});
+
+test("should let who wrote a message write it anew, while the next one waits", {
+  tags: "journey",
+}, async () => {
   const roomId = await talk([ken, "When?"], [ann, "At nine"]);
   const [mine, theirs] = await both(roomId);
   const editor = mine.getByRole("textbox", { name: "Edit the message" });
@@ -118,6 +144,7 @@ test("should leave the files where the text beside them is taken away", async ()
 test("should delete a message for everybody, unless that is taken back", async () => {
   const roomId = await talk([ann, "Too early"], [ann, "Not for here"]);
   const [mine, theirs] = await both(roomId);
+  await stopClock(mine);
 
   await choose(mine, "Too early", "Delete");
   await mine.getByRole("button", { name: "Undo" }).click();
@@ -172,6 +199,7 @@ test("should do all of it by keyboard", async () => {
   await mine.keyboard.press("Enter");
   await message(theirs, "Or by keys").waitFor();
   await message(mine, "Or by keys").focus();
+  await stopClock(mine);
   await mine.keyboard.press("Delete");
   await mine.getByRole("button", { name: "Undo" }).press("Enter");
   await message(mine, "Or by keys").and(mine.locator(":focus")).waitFor();
@@ -196,6 +224,7 @@ test("should show what one does offline at once, and others when it is sent", as
   await mine.getByRole("textbox", { name: "Edit the message" }).fill("On a train");
   await mine.keyboard.press("Enter");
   await message(mine, "Never mind").focus();
+  await stopClock(mine);
   await mine.keyboard.press("Delete");
   await message(mine, "Message deleted").getByRole("button", { name: "Undo" }).waitFor();
   expect(await message(theirs, "On a trian").count()).toBe(1);

@@ -25,7 +25,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-test("should let two people register, find each other and talk", async () => {
+test("should let two people register, find each other and talk", { tags: "journey" }, async () => {
   const ann = await Visitor.open(browser, url);
   const ken = await Visitor.open(browser, url);
   const run = randomUUID().slice(0, 8);
@@ -39,7 +39,7 @@ test("should let two people register, find each other and talk", async () => {
   // Nobody has read it yet, and the other one sees that there is something to read.
   const item = sidebar(ken.page).getByRole("link", { name: `Ann ${run}` });
   await item.getByText("1 unread message").waitFor();
-  expect(await ken.page.title()).toBe("(1) Kodama");
+  await expect.poll(() => ken.page.title()).toBe("(1) Kodama");
   expect(await delivery(ann.page, "Good morning!", "acked").count()).toBe(1);
 
   await item.click();
@@ -78,9 +78,7 @@ test("should stay at the end of a room in which much is said at once", async () 
   }
 
   // Read is what was on the screen.
-  await expect
-    .poll(async () => (await ann.api.room(roomId)).readSeq, { timeout: 10_000 })
-    .toBe(count);
+  await expect.poll(async () => (await ann.api.room(roomId)).readSeq).toBe(count);
   expect(await jump(page).count()).toBe(0);
   await page.context().close();
 });
@@ -102,7 +100,7 @@ test("should tell who is typing", async () => {
         await composer(there.page).pressSequentially("Hm");
         return here.page.getByText("Ken is writing").count();
       },
-      { timeout: 20_000, interval: 500 },
+      { interval: 250 },
     )
     .toBe(1);
   await composer(there.page).fill("");
@@ -137,9 +135,7 @@ test("should keep three tabs of one person together", async () => {
   expect(await messages(second).count()).toBe(2);
 
   // Who writes has read it.
-  await expect
-    .poll(async () => (await ann.api.room(room.roomId)).readSeq, { timeout: 10_000 })
-    .toBe(2);
+  await expect.poll(async () => (await ann.api.room(room.roomId)).readSeq).toBe(2);
 
   // What is read in one tab is read in all.
   await first.goto("/");

@@ -1,22 +1,18 @@
 import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, expect, test } from "vitest";
 import { type Account, account, direct } from "../src/accounts.js";
-import { delivery, launch, message, messages, say, Visitor } from "../src/browser.js";
+import { connectNow, delivery, launch, message, messages, say, Visitor } from "../src/browser.js";
 import { KodamaCluster } from "../src/cluster.js";
+import { skipIfMissing } from "../src/programs.js";
 
 const LOST = "Connection lost";
-const BACK_MS = 40_000;
 let cluster: KodamaCluster;
 let browser: Browser;
-
-beforeAll(async () => {
-  [cluster, browser] = await Promise.all([KodamaCluster.start(), launch()]);
-}, 200_000);
 
 afterAll(async () => {
   await browser?.close();
   await cluster?.close();
-}, 120_000);
+});
 
 /** Somebody at the page, and what the page's connections and its banner have told. */
 class Watched {
@@ -43,7 +39,7 @@ class Watched {
   static async open(person: Account, path: string): Promise<Watched> {
     const watched = new Watched(await Visitor.open(browser, cluster.url));
     await watched.visitor.comeBack(person, path);
-    await expect.poll(() => watched.gateways.length, { timeout: 20_000 }).toBeGreaterThan(0);
+    await expect.poll(() => watched.gateways.length).toBeGreaterThan(0);
     return watched;
   }
 
@@ -60,7 +56,7 @@ class Watched {
     for (let tries = 0; this.gateway === gateway && tries < 10; tries++) {
       const before = this.gateways.length;
       await this.page.reload();
-      await expect.poll(() => this.gateways.length, { timeout: 20_000 }).toBeGreaterThan(before);
+      await expect.poll(() => this.gateways.length).toBeGreaterThan(before);
     }
     expect(this.gateway).not.toBe(gateway);
   }
@@ -83,10 +79,10 @@ async function agree(
   onServer: () => Promise<readonly string[]>,
 ): Promise<void> {
   for (const text of mine) {
-    await delivery(here.page, text, "read").waitFor({ timeout: BACK_MS });
+    await delivery(here.page, text, "read").waitFor();
   }
   for (const text of theirs) {
-    await delivery(there.page, text, "read").waitFor({ timeout: BACK_MS });
+    await delivery(there.page, text, "read").waitFor();
   }
   const all = await onServer();
   expect(all.filter((text) => text.startsWith("ann"))).toEqual(mine);
@@ -95,7 +91,12 @@ async function agree(
   expect(await there.shown()).toEqual(all);
 }
 
-test("should carry a conversation over the death of each gateway, once and in order", async () => {
+test("should carry a conversation over the death of each gateway, once and in order", {
+  timeout: 600_000,
+}, async (context) => {
+  skipIfMissing(context, "redis", "rabbitmq", "postgresql", "nginx");
+  browser = await launch();
+  cluster = await KodamaCluster.start();
   const ann = await account(cluster.url, "Ann");
   const ken = await account(cluster.url, "Ken");
   const { roomId } = await direct(ann, ken);
@@ -150,8 +151,7 @@ test("should carry a conversation over the death of each gateway, once and in or
 
   await cluster.heal();
   for (const { page } of both) {
-    const now = page.getByRole("button", { name: "Connect now" });
-    await now.click({ timeout: 2_000 }).catch(() => undefined); // It may have come back by itself.
+    await connectNow(page);
   }
   const more = [
     [...sent[0], "ann5", "ann6", "ann7"],
@@ -162,4 +162,4 @@ test("should carry a conversation over the death of each gateway, once and in or
     await banner.waitFor({ state: "detached" });
   }
   await Promise.all(both.map(({ page }) => page.context().close()));
-}, 150_000);
+});

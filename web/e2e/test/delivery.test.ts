@@ -1,7 +1,16 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { type Account, account, direct } from "../src/accounts.js";
-import { composer, delivery, launch, message, messages, say, Visitor } from "../src/browser.js";
+import {
+  composer,
+  connectNow,
+  delivery,
+  launch,
+  message,
+  messages,
+  say,
+  Visitor,
+} from "../src/browser.js";
 import { KodamaServer } from "../src/server.js";
 
 const url = inject("url");
@@ -47,7 +56,7 @@ for (const lost of ["send", "ack"] as const) {
       await delivery(page, text, "queued").waitFor();
     }
     if (lost === "ack") {
-      await expect.poll(() => stored(ann, roomId), { timeout: 15_000 }).toEqual(["m1"]);
+      await expect.poll(() => stored(ann, roomId)).toEqual(["m1"]);
     } else {
       expect(await stored(ann, roomId)).toEqual([]);
     }
@@ -92,13 +101,12 @@ test("should send what was written while the server was dead, once and in order"
 
     await server.run();
     for (const { page } of [here, there]) {
-      const now = page.getByRole("button", { name: "Connect now" });
-      await now.click({ timeout: 2_000 }).catch(() => undefined); // It may have come back by itself.
+      await connectNow(page);
     }
 
     const all = ["m1", "m2", "m3", "m4", "m5", "m6"];
     for (const text of all) {
-      await delivery(here.page, text, "read").waitFor({ timeout: 40_000 });
+      await delivery(here.page, text, "read").waitFor();
       await message(there.page, text).waitFor();
     }
     await banner.filter({ hasText: "Connection lost" }).waitFor({ state: "detached" });
@@ -109,4 +117,4 @@ test("should send what was written while the server was dead, once and in order"
   } finally {
     await server.close();
   }
-}, 180_000);
+});

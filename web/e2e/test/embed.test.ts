@@ -4,24 +4,20 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { launch, Visitor } from "../src/browser.js";
-import { KodamaServer } from "../src/server.js";
+import { API_KEY } from "../src/server.js";
 
 const ROOT = join(import.meta.dirname, "../../..");
-const KEY = "a key for this test alone";
 
 let browser: Browser;
-let server: KodamaServer;
 let application: ChildProcess;
 let url: string;
 
 beforeAll(async () => {
-  process.env["KODAMA_API_KEY"] = KEY;
-  [browser, server] = await Promise.all([launch(), KodamaServer.start()]);
-  delete process.env["KODAMA_API_KEY"];
+  browser = await launch();
   application = spawn(process.execPath, [join(ROOT, "examples/embed/backend.mjs")], {
-    env: { KODAMA_URL: server.url, KODAMA_KEY: KEY, PORT: "0" },
+    env: { KODAMA_URL: inject("url"), KODAMA_KEY: API_KEY, PORT: "0" },
     stdio: ["ignore", "pipe", "inherit"],
   });
   [url] = await once(
@@ -31,7 +27,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   application.kill();
-  await Promise.all([browser.close(), server.close()]);
+  await browser.close();
 });
 
 test("should let two people talk in the pages of an application", async () => {

@@ -1,7 +1,16 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { type Account, account, direct } from "../src/accounts.js";
-import { composer, details, launch, message, openDetails, say, Visitor } from "../src/browser.js";
+import {
+  composer,
+  details,
+  launch,
+  message,
+  messageToolsReady,
+  openDetails,
+  say,
+  Visitor,
+} from "../src/browser.js";
 
 const url = inject("url");
 let browser: Browser;
@@ -11,7 +20,9 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-test("should bring a picture and a document to the other one, and take them back", async () => {
+test("should bring a picture and a document to the other one, and take them back", {
+  tags: "journey",
+}, async () => {
   const [ann, ken] = [await account(url, "Ann"), await account(url, "Ken")];
   const { roomId } = await direct(ann, ken);
   const [here, there] = [await Visitor.open(browser, url), await Visitor.open(browser, url)];
@@ -55,6 +66,7 @@ test("should bring a picture and a document to the other one, and take them back
   await kept.getByRole("link", { name: "花見.png", exact: true }).waitFor();
   await kept.getByRole("link", { name: "plan.txt", exact: true }).waitFor();
 
+  await messageToolsReady(page);
   await composer(page).press("ArrowUp");
   const editor = page.getByRole("textbox", { name: "Edit the message" });
   await editor.waitFor();
@@ -124,6 +136,9 @@ async function slow(bytesPerSecond: number) {
   return { ann, ken, roomId, visitor, page, limit };
 }
 
+/** Bytes per second at which the upload cannot finish before the test lifts the limit. */
+const CRAWL = 10_000;
+
 const film = "花見 🌸.mp4";
 
 /** Adds a film of 6 MB; made in the page, as the way there is slow too. */
@@ -142,29 +157,48 @@ async function sent(ken: Account, roomId: string): Promise<readonly string[]> {
 }
 
 test("should go on after a reload where a file had stopped, and send its message", async () => {
-  const { ken, roomId, visitor, page, limit } = await slow(1_000_000);
+  const { ken, roomId, visitor, page } = await slow(-1);
+  // The first request carries 60 % of the file, and the following ones are held back.
+  await page.evaluate(() => {
+    const { send } = XMLHttpRequest.prototype;
+    XMLHttpRequest.prototype.send = function (body) {
+      send.call(this, body instanceof Blob ? body.slice(0, body.size * 0.6) : body);
+    };
+  });
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  const offsets: number[] = [];
+  await page.route("**/uploads/*", async (route) => {
+    const offset = Number(route.request().headers()["upload-offset"] ?? 0);
+    if (offset > 0) {
+      offsets.push(offset);
+      await released;
+    }
+    await route.continue();
+  });
   await addFilm(page);
   await say(page, "From the park");
   await page.getByText("Goes as soon as the files have arrived").waitFor();
-  await expect.poll(() => percent(page), { timeout: 20_000 }).toBeGreaterThan(50);
+  await expect.poll(() => percent(page)).toBeGreaterThan(50);
+  await expect.poll(() => offsets).toEqual([3_600_000]);
 
   await page.reload();
   await page.getByText(film).waitFor();
-  const before = await percent(page);
-  await limit(-1);
+  await expect.poll(() => percent(page)).toBeGreaterThan(30);
+  await expect.poll(() => offsets).toEqual([3_600_000, 3_600_000]);
+  release();
 
-  expect(before).toBeGreaterThan(30);
   await message(page, "From the park").waitFor();
-  await expect
-    .poll(() => sent(ken, roomId), { timeout: 20_000 })
-    .toEqual([`From the park: ${film}`]);
+  await expect.poll(() => sent(ken, roomId)).toEqual([`From the park: ${film}`]);
   await page.getByText("Goes as soon as the files have arrived").waitFor({ state: "detached" });
   expect(await composer(page).inputValue()).toBe("");
   await visitor.page.context().close();
 });
 
 test("should send a message when its files have arrived, whatever is open", async () => {
-  const { ann, ken, roomId, page, limit } = await slow(1_000_000);
+  const { ann, ken, roomId, page, limit } = await slow(CRAWL);
   const other = await direct(ann, await account(url, "Mia"));
   await addFilm(page);
   await say(page, "From the park");
@@ -174,9 +208,7 @@ test("should send a message when its files have arrived, whatever is open", asyn
   expect(await sent(ken, roomId)).toEqual([]);
   await limit(-1);
 
-  await expect
-    .poll(() => sent(ken, roomId), { timeout: 20_000 })
-    .toEqual([`From the park: ${film}`]);
+  await expect.poll(() => sent(ken, roomId)).toEqual([`From the park: ${film}`]);
   await page.goBack();
   await message(page, "From the park").waitFor();
   expect(await composer(page).inputValue()).toBe("");
@@ -184,6 +216,6 @@ test("should send a message when its files have arrived, whatever is open", asyn
 });
 
 async function percent(page: Page): Promise<number> {
-  const text = await page.getByText(/^\d+ % sent$/).textContent({ timeout: 5_000 });
+  const text = await page.getByText(/^\d+ % sent$/).textContent();
   return Number.parseInt(text ?? "", 10);
 }

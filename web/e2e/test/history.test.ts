@@ -20,7 +20,7 @@ beforeAll(async () => {
   const contents = Array.from({ length: COUNT }, (_, i) => content(i + 1));
   await pour(url, ann, roomId, contents);
   await vi.waitFor(async () => expect((await ann.api.room(roomId)).lastSeq).toBe(COUNT), {
-    timeout: 30_000,
+    timeout: 120_000,
     interval: 100,
   });
   // As a page does for what is written on it.
@@ -93,7 +93,7 @@ test("should open at the first unread message and count as read only what was se
   await page.getByTestId("new-line").waitFor();
   expect((await numbers(page))[0]).toBe(1);
   const readSeq = async () => (await ken.api.room(roomId)).readSeq;
-  await expect.poll(readSeq, { timeout: 10_000 }).toBeGreaterThan(0);
+  await expect.poll(readSeq).toBeGreaterThan(0);
   expect(await readSeq()).toBeLessThan(50);
 
   // Further down the line stays where reading began.
@@ -103,7 +103,7 @@ test("should open at the first unread message and count as read only what was se
 
   await jump(page).click();
   await message(page, `h${COUNT}`).waitFor();
-  await expect.poll(readSeq, { timeout: 10_000 }).toBe(COUNT);
+  await expect.poll(readSeq).toBe(COUNT);
   await page.context().close();
 });
 
@@ -131,7 +131,7 @@ test("should scroll up through ten thousand messages without a jump", async () =
   await message(page, `h${COUNT}`).waitFor();
   await jump(page).waitFor({ state: "detached" });
   await page.context().close();
-}, 120_000);
+});
 
 test("should go far up, back down and on, though it keeps only what is near", async () => {
   const visitor = await Visitor.open(browser, url);
@@ -174,4 +174,4 @@ test("should go far up, back down and on, though it keeps only what is near", as
   await ken.api.sendMessage(roomId, { clientId: randomUUID(), content: "at once" });
   await message(page, "at once").waitFor();
   await page.context().close();
-}, 120_000);
+});

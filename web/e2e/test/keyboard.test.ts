@@ -60,7 +60,7 @@ function focused(target: Locator): Promise<boolean> {
 
 /** Waits until the focus is there, or within. */
 async function arrived(target: Locator): Promise<void> {
-  await expect.poll(() => focused(target), { timeout: 10_000 }).toBe(true);
+  await expect.poll(() => focused(target)).toBe(true);
 }
 
 test("should need no mouse for anything that people do all day", async () => {

@@ -3,22 +3,19 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { Browser, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, inject, test } from "vitest";
 import { launch, Visitor } from "../src/browser.js";
-import { KodamaServer } from "../src/server.js";
+import { skipIfMissing } from "../src/programs.js";
+import { API_KEY } from "../src/server.js";
 
 /** The examples of live events, as somebody starts them. */
 const EXAMPLES = join(import.meta.dirname, "../../../examples/live");
-const KEY = "a key for this test alone";
 
 let browser: Browser;
-let server: KodamaServer;
 let running: ChildProcess | undefined;
 
 beforeAll(async () => {
-  process.env["KODAMA_API_KEY"] = KEY;
-  [browser, server] = await Promise.all([launch(), KodamaServer.start()]);
-  delete process.env["KODAMA_API_KEY"];
+  browser = await launch();
 });
 afterEach(async () => {
   // A page that stays open goes on drawing what its room says.
@@ -30,13 +27,13 @@ afterEach(async () => {
   }
 });
 afterAll(async () => {
-  await Promise.all([browser.close(), server.close()]);
+  await browser.close();
 });
 
 /** Starts an example, and says where its page is. */
 async function start(name: string, env: NodeJS.ProcessEnv = {}): Promise<string> {
   running = spawn(process.execPath, [join(EXAMPLES, name, "start.mjs")], {
-    env: { ...process.env, KODAMA_URL: server.url, KODAMA_KEY: KEY, PORT: "0", ...env },
+    env: { ...process.env, KODAMA_URL: inject("url"), KODAMA_KEY: API_KEY, PORT: "0", ...env },
     stdio: ["ignore", "pipe", "inherit"],
   });
   const lines = createInterface({ input: running.stdout as NodeJS.ReadableStream });
@@ -65,19 +62,25 @@ test("should show a live room with a score, hearts and a chat", async () => {
 
 test("should show 500 prices at once, and how they change", async () => {
   const one = await visit(await start("prices"));
-  await expect.poll(() => one.locator("#count").textContent(), { timeout: 60_000 }).toBe("500");
+  await expect.poll(() => one.locator("#count").textContent()).toBe("500");
   await one.locator(".down").first().waitFor();
+  await expect.poll(() => one.locator("#rate").textContent().then(Number)).toBeGreaterThan(0);
+});
+
+test("should show more than 100 price changes a second", { tags: "long" }, async () => {
+  const one = await visit(await start("prices"));
   await expect.poll(() => one.locator("#rate").textContent().then(Number)).toBeGreaterThan(100);
 });
 
-test("should draw what sensors say by MQTT, and raise an alarm", async () => {
+test("should draw what sensors say by MQTT, and raise an alarm", async (context) => {
+  skipIfMissing(context, "mosquitto");
   const one = await visit(await start("sensors"));
-  await expect.poll(() => one.locator("polyline").count(), { timeout: 60_000 }).toBe(3);
+  await expect.poll(() => one.locator("polyline").count()).toBe(3);
   await one
     .getByText(/🔥 boiler-\d has 9\d\.\d °C/)
     .first()
-    .waitFor({ timeout: 60_000 });
-}, 120_000);
+    .waitFor();
+});
 
 const text = (page: Page) => page.getByLabel("Document");
 
@@ -101,9 +104,9 @@ test("should let two people write in one document, also without a network", asyn
   await text(one).fill("Notes: 桜\n満開");
   await other.context().setOffline(false);
   const merged = "Notes: 桜\n満開 at the river";
-  await expect.poll(() => text(one).inputValue(), { timeout: 30_000 }).toBe(merged);
+  await expect.poll(() => text(one).inputValue()).toBe(merged);
   await expect.poll(() => text(other).inputValue()).toBe(merged);
-}, 90_000);
+});
 
 test("should keep emoji of a document whole, and pack its old changes together", async () => {
   const [one, other] = await openDocument();
@@ -113,7 +116,7 @@ test("should keep emoji of a document whole, and pack its old changes together",
     await expect.poll(() => text(other).inputValue()).toBe(emoji);
   }
 
-  const pinned = one.waitForResponse(/\/messages\/\d+\/pin$/, { timeout: 60_000 });
+  const pinned = one.waitForResponse(/\/messages\/\d+\/pin$/);
   await text(one).evaluate((field: HTMLTextAreaElement) => {
     for (let key = 0; key < 210; key++) {
       field.value += "a";

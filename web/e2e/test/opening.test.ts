@@ -35,9 +35,7 @@ async function roomWith(unread: number): Promise<string> {
   const words = (i: number) => (i % 3 === 0 ? "また明日。" : "word ").repeat((i * 7919) % 41);
   const contents = Array.from({ length: READ + unread }, (_, i) => `h${i + 1} ${words(i)}`.trim());
   await pour(url, ann, roomId, contents);
-  await expect
-    .poll(async () => (await ann.api.room(roomId)).lastSeq, { timeout: 60_000 })
-    .toBe(READ + unread);
+  await expect.poll(async () => (await ann.api.room(roomId)).lastSeq).toBe(READ + unread);
   await ken.api.markRead(roomId, READ);
   return roomId;
 }
@@ -146,7 +144,7 @@ for (const [unread, network] of [
       expect(first.part).toBeLessThan(0.34);
     }
     await page.context().close();
-  }, 120_000);
+  });
 }
 
 test("should keep the first unread message in its place whatever happens around it", async () => {

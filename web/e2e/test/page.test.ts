@@ -228,7 +228,7 @@ test("should have nothing serious for axe to find, on any screen in any colours"
   expect(found).toEqual([]);
   expect([...visitor.complaints, ...operator.complaints]).toEqual([]);
   await Promise.all([visitor, operator].map(({ page }) => page.context().close()));
-}, 240_000);
+});
 
 test("should fit a phone in width on every screen", async () => {
   const ken = await account(url, "KenWithANameThatHasNoSpaceAnywhereAndGoesOnAndOnAndOn");
@@ -248,9 +248,11 @@ test("should fit a phone in width on every screen", async () => {
 
   expect(wide).toEqual([]);
   await Promise.all([visitor, operator].map(({ page }) => page.context().close()));
-}, 240_000);
+});
 
-test("should show the list or the conversation on a phone, not both", async () => {
+test("should show the list or the conversation on a phone, not both", {
+  tags: "journey",
+}, async () => {
   const ken = await account(url, "Ken");
   const visitor = await Visitor.open(browser, url, PHONE);
   const { page } = visitor;
@@ -284,7 +286,7 @@ test("should speak to nobody but its own server", async () => {
   await Promise.all([visitor, operator].map(({ page }) => page.context().close()));
 });
 
-test("should be chat in Japanese where the browser is", async () => {
+test("should be chat in Japanese where the browser is", { tags: "journey" }, async () => {
   const visitor = await Visitor.open(browser, url, { locale: "ja-JP" });
   const { page } = visitor;
 

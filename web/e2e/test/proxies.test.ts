@@ -1,5 +1,5 @@
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,11 +8,11 @@ import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { PASSWORD } from "../src/accounts.js";
 import { composer, launch, message, say, Visitor } from "../src/browser.js";
+import { nginxPath, skipIfMissing } from "../src/programs.js";
 import { freePort, KodamaServer } from "../src/server.js";
 
 /** What people copy. */
 const MANUAL = readFileSync(join(import.meta.dirname, "../../../docs/operations.md"), "utf8");
-const NGINX = existsSync("/usr/sbin/nginx") ? "/usr/sbin/nginx" : "nginx";
 
 let browser: Browser;
 let folder: string;
@@ -44,7 +44,7 @@ async function begin(command: string, args: string[], url: string): Promise<void
   const env = { ...process.env, XDG_DATA_HOME: folder, XDG_CONFIG_HOME: folder, HOME: folder };
   const proxy = spawn(command, args, { cwd: folder, env, stdio: ["ignore", "ignore", "inherit"] });
   running.push(proxy);
-  for (let tries = 0; tries < 300; tries++) {
+  for (let tries = 0; tries < 600; tries++) {
     try {
       execFileSync("curl", ["-ksf", "-o", "/dev/null", `${url}/health/live`]);
       return;
@@ -72,7 +72,7 @@ async function nginx(server: KodamaServer, site: string, path = ""): Promise<str
     file,
     `pid ${file}.pid; error_log stderr error; events {}\nhttp { access_log off; ${places.join(" ")}\n${own}\n}`,
   );
-  await begin(NGINX, ["-c", file, "-g", "daemon off;"], `https://localhost:${https}${path}`);
+  await begin(nginxPath(), ["-c", file, "-g", "daemon off;"], `https://localhost:${https}${path}`);
   return `https://localhost:${https}`;
 }
 
@@ -131,7 +131,8 @@ async function use(url: string, path = ""): Promise<void> {
   await page.context().close();
 }
 
-test("should serve people behind Nginx as the manual has it", async () => {
+test("should serve people behind Nginx as the manual has it", async (context) => {
+  skipIfMissing(context, "nginx");
   const server = await KodamaServer.start(...BEHIND);
   try {
     await use(await nginx(server, copied("map $http_upgrade")));
@@ -140,7 +141,8 @@ test("should serve people behind Nginx as the manual has it", async () => {
   }
 });
 
-test("should serve people behind Caddy as the manual has it", async () => {
+test("should serve people behind Caddy as the manual has it", async (context) => {
+  skipIfMissing(context, "caddy");
   const server = await KodamaServer.start(...BEHIND);
   try {
     await use(await caddy(server));
@@ -149,7 +151,8 @@ test("should serve people behind Caddy as the manual has it", async () => {
   }
 });
 
-test("should serve people under a path, whether the proxy takes it off or leaves it", async () => {
+test("should serve people under a path, whether the proxy takes it off or leaves it", async (context) => {
+  skipIfMissing(context, "nginx");
   const server = await KodamaServer.start(...BEHIND, "--http.base-path", "/team/chat");
   try {
     const site = copied("map $http_upgrade");
@@ -162,7 +165,9 @@ test("should serve people under a path, whether the proxy takes it off or leaves
       "proxy_pass http://127.0.0.1:8080/;",
     );
     const url = await nginx(server, taken, "/team/chat");
-    const visitor = await Visitor.open(browser, url, { ignoreHTTPSErrors: true });
+    const visitor = await Visitor.open(browser, url, {
+      ignoreHTTPSErrors: true,
+    });
     await visitor.page.goto("/team/chat/settings");
     await visitor.page.getByLabel("Username").waitFor();
     expect(complaints(visitor)).toEqual([]);

@@ -79,7 +79,9 @@ test("should show what was written while nobody looked, and open it", async () =
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);
-  const visitor = await Visitor.open(browser, url, { permissions: ["notifications"] });
+  const visitor = await Visitor.open(browser, url, {
+    permissions: ["notifications"],
+  });
   const { page } = visitor;
   await subscribeWith(page, service.subscription());
   await visitor.comeBack(ann);
@@ -110,6 +112,20 @@ test("should show what was written while nobody looked, and open it", async () =
   await message(page, "満開です 🌸").waitFor();
   expect(new URL(page.url()).pathname).toBe(`/r/${roomId}`);
   expect(await shown(page)).toEqual([]);
+
+  // The notification of a reply opens its thread at that reply.
+  await openSettings(page);
+  const reply = {
+    clientId: crypto.randomUUID(),
+    content: `@${ann.username} 見に来て`,
+    threadSeq: 1,
+  };
+  await ken.api.sendMessage(roomId, reply);
+  await deliver(page, service.decrypt((await service.next()).body));
+  await expect.poll(() => shown(page)).toHaveLength(1);
+  await page.context().serviceWorkers()[0]?.evaluate(PRESS);
+  await message(page, "見に来て").waitFor();
+  expect(new URL(page.url()).pathname).toBe(`/r/${roomId}/thread/1/2`);
   await page.context().close();
 });
 

@@ -1,22 +1,17 @@
 import { randomUUID } from "node:crypto";
 import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { type Account, account, pour } from "../src/accounts.js";
 import { launch, message, openSearch, searchField, sidebar, Visitor } from "../src/browser.js";
-import { KodamaServer } from "../src/server.js";
 
-const SOON = { timeout: 10_000 };
+const url = inject("url");
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 let browser: Browser;
-let server: KodamaServer;
-let url: string;
 
-// Not the shared one: on a busy machine its index is minutes behind what other tests have poured in.
 beforeAll(async () => {
-  [browser, server] = await Promise.all([launch(), KodamaServer.start()]);
-  url = server.url;
+  browser = await launch();
 });
-afterAll(() => Promise.all([browser.close(), server.close()]));
+afterAll(() => browser.close());
 
 /** Two people in a group in which one of them has said something, which can be found by now. */
 async function talk(name: string, texts: readonly string[]) {
@@ -33,10 +28,12 @@ async function talk(name: string, texts: readonly string[]) {
 
 async function found({ api }: Account, text: string, count: number): Promise<void> {
   const find = async () => (await api.search(text, { limit: 200 })).messages.length;
-  await expect.poll(find, { timeout: 20_000 }).toBe(count);
+  await expect.poll(find).toBe(count);
 }
 
-test("should find what was said in a conversation, lead there and come back, in Japanese", async () => {
+test("should find what was said in a conversation, lead there and come back, in Japanese", {
+  tags: "journey",
+}, async () => {
   const filler = "打ち合わせの記録です。".repeat(60);
   const { ann, ken, roomId } = await talk(`春 ${randomUUID().slice(0, 8)}`, [
     "🌸🌸 花見は土曜日です",
@@ -49,9 +46,9 @@ test("should find what was said in a conversation, lead there and come back, in 
   const hits = page.getByRole("region", { name: "メッセージ" }).getByRole("listitem");
 
   await page.getByRole("button", { name: "この会話を検索" }).click();
-  await expect.poll(() => hits.count(), SOON).toBe(3);
+  await expect.poll(() => hits.count()).toBe(3);
   await page.keyboard.type("花見");
-  await expect.poll(() => hits.count(), SOON).toBe(2);
+  await expect.poll(() => hits.count()).toBe(2);
   expect(await hits.locator("mark").allTextContents()).toEqual(["花見", "花見"]);
   expect(await hits.first().textContent()).toContain("…");
   expect(await hits.first().getByText("川の東側").isVisible()).toBe(true);
@@ -67,7 +64,7 @@ test("should find what was said in a conversation, lead there and come back, in 
   await message(page, "花見は土曜日です").waitFor();
   expect(new URL(page.url()).pathname).toBe(`/r/${roomId}/1`);
   await page.goBack();
-  await expect.poll(() => hits.count(), SOON).toBe(2);
+  await expect.poll(() => hits.count()).toBe(2);
   expect(await searchField(page).inputValue()).toContain(`from:${ken.username}`);
 
   // It is among the last ones until it is taken out.
@@ -78,7 +75,9 @@ test("should find what was said in a conversation, lead there and come back, in 
   await page.context().close();
 });
 
-test("should be a page of its own on a phone, with more as one scrolls", async () => {
+test("should be a page of its own on a phone, with more as one scrolls", {
+  tags: "journey",
+}, async () => {
   const word = `w${randomUUID().slice(0, 8)}`;
   const texts = Array.from({ length: 70 }, (_, i) => `${word} number ${i + 1}`);
   const { ann } = await talk(`Trip ${word}`, texts);
@@ -96,14 +95,14 @@ test("should be a page of its own on a phone, with more as one scrolls", async (
     await hits.last().scrollIntoViewIfNeeded();
     return hits.count();
   };
-  await expect.poll(scrolled, { timeout: 10_000 }).toBe(70);
+  await expect.poll(scrolled).toBe(70);
   const wanted = hits.filter({ hasText: "number 20" });
   await wanted.tap();
   await message(page, `${word} number 20`).waitFor();
 
   // The way back leads to the same place among the results, and from there to the list.
   await page.getByRole("link", { name: "Back to the search" }).tap();
-  await expect.poll(() => hits.count(), SOON).toBe(70);
+  await expect.poll(() => hits.count()).toBe(70);
   const { y = -1 } = (await wanted.boundingBox()) ?? {};
   expect(y > 0 && y < PHONE.viewport.height).toBe(true);
   await page.goBack();

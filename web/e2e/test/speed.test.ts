@@ -1,6 +1,6 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
-import { account, direct } from "../src/accounts.js";
+import { account, direct, madeByHand } from "../src/accounts.js";
 import { delivery, launch, say, Visitor } from "../src/browser.js";
 
 const url = inject("url");
@@ -14,7 +14,9 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-test("should show a usable conversation within a second of its address", async () => {
+test("should show a usable conversation within a second of its address", {
+  tags: "long",
+}, async () => {
   const ann = await account(url, "Ann");
   const { roomId } = await direct(ann, await account(url, "Ken"));
   // Everything over the wire: no cache, and no worker that has one.
@@ -49,4 +51,17 @@ test("should show a usable conversation within a second of its address", async (
   const median = tries.sort((a, b) => a - b)[TRIES >> 1];
   expect(median, `all: ${tries.map(Math.round)} ms`).toBeLessThan(MAX_USABLE_MS);
   await context.close();
+});
+
+test("should reject the token of a deactivated user within a second", {
+  tags: "long",
+}, async () => {
+  const admin = await madeByHand(url, inject("admin"));
+  const eve = await account(url, "Eve");
+  await eve.api.me();
+
+  await admin.api.admin.changePerson(eve.userId, { deactivated: true });
+
+  const status = () => eve.api.me().catch((refusal) => refusal.status);
+  await expect.poll(status, { timeout: 1_000 }).toBe(401);
 });

@@ -9,6 +9,7 @@ import {
   launch,
   message,
   messages,
+  messageToolsReady,
   say,
   Visitor,
 } from "../src/browser.js";
@@ -127,8 +128,11 @@ test("should tell between the messages who came and went, with one question a pa
   await page.context().close();
 });
 
-test("should say that a message waits when no answer comes, and go on without a word", async () => {
+test("should say that a message waits when no answer comes, and go on without a word", {
+  tags: "journey",
+}, async () => {
   const { roomId } = await direct(ann, ken);
+  await send(ken, roomId, "Are you there?");
   const { page } = await signedIn(ann, `/r/${roomId}`);
   await say(page, "with an answer");
   await delivery(page, "with an answer", "acked").waitFor();
@@ -154,7 +158,7 @@ test("should go from message to message with the arrows", async () => {
   const { page } = await signedIn(ann, `/r/${room}`);
   await message(page, "line 40.").waitFor();
   await page.getByRole("log").focus();
-  const focused = () => page.locator("article:focus").textContent({ timeout: 5_000 });
+  const focused = () => page.locator("article:focus").textContent();
   await page.keyboard.press("ArrowUp");
   expect(await focused()).toContain("line 40.");
   for (let i = 39; i > 5; i--) {
@@ -171,6 +175,7 @@ test("should go from message to message with the arrows", async () => {
   await composer(page).focus();
   await page.keyboard.press("Shift+Tab");
   expect(await focused()).toContain("line 40.");
+  await messageToolsReady(page);
   await page.keyboard.press("q");
   await expect.poll(() => composer(page).evaluate((field) => field.matches(":focus"))).toBe(true);
   await page.context().close();

@@ -44,7 +44,7 @@ test("should live on, and stay right, while the browser translates it", async ()
         await composer(there.page).pressSequentially("Hm");
         return page.getByText(/^Ken.*is writing/).count();
       },
-      { timeout: 20_000, interval: 500 },
+      { interval: 250 },
     )
     .toBeGreaterThan(0);
   await say(there.page, "Tea at four, in `room-7`?");

@@ -130,7 +130,7 @@ test("should go on after its connection was cut", async () => {
   between.close();
 });
 
-test("should go on after the server died", { timeout: 180_000 }, async () => {
+test("should go on after the server died", async () => {
   const bytes = randomBytes(60_000_000);
   let restarted: Promise<void> | undefined;
   const offsets: number[] = [];

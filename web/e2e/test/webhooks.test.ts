@@ -100,7 +100,7 @@ test("should say who took care of an alert", async () => {
     { env: { ...process.env, PORT: String(port) } },
   );
   const content = async () => (await ann.api.messages(roomId)).messages[0]?.content;
-  await expect.poll(content, { timeout: 20_000 }).toBe("Disk full on db1");
+  await expect.poll(content).toBe("Disk full on db1");
 
   expect(await call("/messages/1/buttons/take")).toEqual({ text: "Thank you." });
 

@@ -1,0 +1,55 @@
+import { accessSync, constants, statSync } from "node:fs";
+import { homedir } from "node:os";
+import { delimiter, join, resolve } from "node:path";
+import type { TestContext } from "vitest";
+
+const PATH = (process.env["PATH"] ?? "").split(delimiter).filter(Boolean);
+const MACOS_BROWSERS = ["/Applications", join(homedir(), "Applications")].flatMap((folder) =>
+  ["Chromium", "Google Chrome"].map((name) => `${folder}/${name}.app/Contents/MacOS/${name}`),
+);
+
+function isExecutable(file: string): boolean {
+  try {
+    accessSync(file, constants.X_OK);
+    return statSync(file).isFile();
+  } catch {
+    return false;
+  }
+}
+
+function find(name: string, folders = PATH): string | undefined {
+  return folders.map((folder) => resolve(folder, name)).find(isExecutable);
+}
+
+/** Returns `$CHROMIUM`, or else the first Chromium on `PATH` or among the macOS applications. */
+export function chromiumPath(): string {
+  const configured = process.env["CHROMIUM"];
+  if (configured) {
+    return configured.includes("/") ? configured : (find(configured) ?? configured);
+  }
+  const onPath = ["chromium", "chromium-browser", "google-chrome"].map((name) => find(name));
+  const found = onPath.find(Boolean) ?? MACOS_BROWSERS.find(isExecutable);
+  if (found === undefined) {
+    throw new Error("Chromium was not found. Install it, or set CHROMIUM to its executable.");
+  }
+  return found;
+}
+
+/** Returns the headless shell that is installed next to Chromium, if any. It needs less CPU. */
+export function headlessShellPath(): string | undefined {
+  return [`${chromiumPath()}-headless-shell`].find(isExecutable);
+}
+
+/** Debian installs Nginx in `/usr/sbin`, which is not on an ordinary user's `PATH`. */
+export function nginxPath(): string {
+  return find("nginx", [...PATH, "/usr/sbin"]) ?? "nginx";
+}
+
+type Program = "caddy" | "mosquitto" | "nginx" | "postgresql" | "rabbitmq" | "redis";
+
+/** Skips the test if `MISSING_PROGRAMS`, a space-separated list, names one of the programs. */
+export function skipIfMissing(context: TestContext, ...programs: Program[]): void {
+  const listed = (process.env["MISSING_PROGRAMS"] ?? "").split(/\s+/);
+  const missing = programs.filter((program) => listed.includes(program));
+  context.skip(missing.length > 0, `not installed: ${missing.join(", ")}`);
+}

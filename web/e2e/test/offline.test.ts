@@ -1,0 +1,76 @@
+import type { Browser, BrowserContextOptions } from "playwright-core";
+import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import { account, direct } from "../src/accounts.js";
+import {
+  composer,
+  details,
+  launch,
+  openDetails,
+  sidebar,
+  signOut,
+  Visitor,
+} from "../src/browser.js";
+
+const url = inject("url");
+const NOT_LOADED = "This could not be loaded.";
+let browser: Browser;
+
+beforeAll(async () => {
+  browser = await launch();
+});
+afterAll(() => browser.close());
+
+async function conversation(options: BrowserContextOptions = {}) {
+  const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
+  const { roomId } = await direct(ann, ken);
+  const visitor = await Visitor.open(browser, url, options);
+  await visitor.comeBack(ann, `/r/${roomId}`);
+  await composer(visitor.page).waitFor();
+  return { page: visitor.page, context: visitor.page.context() };
+}
+
+test("should open the settings for the first time offline, and sign out", async () => {
+  const { page, context } = await conversation();
+  await expect
+    .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state))
+    .toBe("activated");
+  await context.setOffline(true);
+
+  await signOut(page);
+
+  await page.locator("input[name=password]").waitFor();
+  await context.close();
+});
+
+test("should sign out offline without a service worker", async () => {
+  const { page, context } = await conversation({ serviceWorkers: "block" });
+  await context.setOffline(true);
+
+  await page.getByRole("link", { name: "Settings", exact: true }).click();
+  const alert = page.getByRole("alert").filter({ hasText: NOT_LOADED });
+  await alert.getByRole("button", { name: "Sign out" }).click();
+  await sidebar(page).waitFor({ state: "detached" });
+
+  await context.setOffline(false);
+  await page.locator("input[name=password]").waitFor();
+  await context.close();
+});
+
+test("should explain a panel that cannot be loaded, and show it when the network returns", async () => {
+  const { page, context } = await conversation({ serviceWorkers: "block" });
+  const dialog = page.getByRole("dialog", { name: NOT_LOADED });
+  await context.setOffline(true);
+  await composer(page).fill("Half a thought");
+
+  await openDetails(page);
+  await dialog.getByRole("button", { name: "Close" }).click();
+  await details(page).waitFor({ state: "detached" });
+  await openDetails(page);
+  await dialog.waitFor();
+  await context.setOffline(false);
+
+  await details(page).getByRole("heading").first().waitFor();
+  expect(await dialog.count()).toBe(0);
+  expect(await composer(page).inputValue()).toBe("Half a thought");
+  await context.close();
+});

@@ -1,0 +1,150 @@
+import { randomUUID } from "node:crypto";
+import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import { type Account, account, direct, madeByHand } from "../src/accounts.js";
+import { launch, message, say, sidebar, Visitor } from "../src/browser.js";
+
+const url = inject("url");
+const PHONE = { viewport: { width: 390, height: 780 }, hasTouch: true, isMobile: true };
+const REPLIES = 131;
+let browser: Browser;
+let ann: Account;
+let ken: Account;
+
+beforeAll(async () => {
+  browser = await launch();
+  [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
+});
+afterAll(() => browser.close());
+
+async function group(...others: readonly Account[]): Promise<string> {
+  const memberIds = others.map(({ userId }) => userId);
+  return (await ann.api.createRoom({ roomType: "group", name: "Talk", memberIds })).roomId;
+}
+
+async function post(from: Account, roomId: string, content: string, threadSeq?: number) {
+  await from.api.sendMessage(roomId, { clientId: randomUUID(), content, threadSeq });
+}
+
+function stored(roomId: string, lastSeq: number): Promise<void> {
+  return expect.poll(async () => (await ann.api.room(roomId)).lastSeq).toBe(lastSeq);
+}
+
+/** Ann's message 1 and Ken's replies to it. "Reply n." has the `seq` n + 1. */
+async function longThread(): Promise<string> {
+  const roomId = await group(ken);
+  await post(ann, roomId, "The plan");
+  await stored(roomId, 1);
+  for (let n = 1; n <= REPLIES; n++) {
+    await post(ken, roomId, `Reply ${n}.`, 1);
+  }
+  await stored(roomId, REPLIES + 1);
+  return roomId;
+}
+
+async function open(path: string, options: BrowserContextOptions = {}): Promise<Page> {
+  const visitor = await Visitor.open(browser, url, options);
+  await visitor.comeBack(ann, path);
+  return visitor.page;
+}
+
+const thread = (page: Page) => page.getByRole("complementary", { name: "Thread" });
+const reply = (page: Page, text: string) =>
+  thread(page).getByRole("article").filter({ hasText: text });
+
+/** Waits until a message is wholly inside its list's viewport. */
+function onScreen(article: Locator): Promise<void> {
+  const isInside = (element: Element) => {
+    const list = element.closest("[role=log]")?.getBoundingClientRect();
+    const { top, bottom } = element.getBoundingClientRect();
+    return list !== undefined && top >= list.top - 1 && bottom <= list.bottom + 1;
+  };
+  return expect.poll(() => article.evaluate(isInside)).toBe(true);
+}
+
+test("should reach any reply of a long thread from a pin, also while it is open", async () => {
+  const roomId = await longThread();
+  await ann.api.changes.pin(roomId, 2);
+  await ann.api.changes.delete(roomId, 1);
+  const page = await open(`/r/${roomId}`);
+  // The room's newest page has only replies, and the first message is deleted.
+  await page.getByRole("link", { name: `${REPLIES} replies` }).waitFor();
+  const pin = page.getByRole("button", { name: "Reply 1." });
+  const latest = page.getByRole("button", { name: "Jump to the latest reply" });
+
+  await pin.click();
+  await onScreen(reply(page, "Reply 1."));
+  await latest.click();
+  await onScreen(reply(page, "Reply 131."));
+  await pin.click();
+  await onScreen(reply(page, "Reply 1."));
+
+  // Scrolling loads the next page, and a new reply of one's own leads to the end.
+  await reply(page, "Reply 50.").scrollIntoViewIfNeeded();
+  await reply(page, "Reply 51.").waitFor();
+  await onScreen(reply(page, "Reply 50."));
+  await thread(page).getByRole("textbox", { name: "Reply" }).fill("Agreed");
+  await page.keyboard.press("Enter");
+  await onScreen(reply(page, "Agreed"));
+  await page.context().close();
+});
+
+test("should open a thread on a phone at the first unread reply, or at a linked one", async () => {
+  const roomId = await longThread();
+  const readSeq = async () =>
+    (await ann.api.threads.list()).threads.find((one) => one.message.roomId === roomId)?.readSeq;
+  await expect.poll(readSeq).toBeDefined();
+  await ann.api.threads.markRead(roomId, 1, 11);
+  const page = await open(`/r/${roomId}/thread/1`, PHONE);
+  await onScreen(reply(page, "Reply 11."));
+  await thread(page).getByRole("heading", { name: "121 new" }).waitFor();
+  await expect.poll(readSeq).toBeGreaterThan(11);
+  expect(await readSeq()).toBeLessThan(40);
+
+  await page.goto(`/r/${roomId}/71`);
+  await onScreen(reply(page, "Reply 70."));
+  await reply(page, "Reply 20.").evaluate((first) => first.scrollIntoView({ block: "center" }));
+  await page.getByRole("button", { name: "Earlier replies" }).tap();
+  await reply(page, "Reply 1.").waitFor();
+  await onScreen(reply(page, "Reply 20."));
+  await page.context().close();
+});
+
+test("should warn the sender of users whom a message does not reach", async () => {
+  const [admin, mei, namesake] = await Promise.all([
+    madeByHand(url, inject("admin")),
+    account(url, "Mei"),
+    account(url, "Ken"),
+  ]);
+  const roomId = await group(ken, namesake);
+  await direct(ann, namesake);
+  await post(ken, roomId, "Who else?");
+  const page = await open(`/r/${roomId}`);
+  await message(page, "Who else?").getByText(`Ken (@${ken.username})`).waitFor();
+  const warning = page.getByRole("note");
+
+  await say(page, `@${mei.username} can you look?`);
+  await warning.filter({ hasText: "Mei is not in this conversation" }).waitFor();
+  await warning.getByRole("button", { name: "Add to conversation" }).click();
+  await warning.filter({ hasText: "Your earlier message did not notify them" }).waitFor();
+  expect((await mei.api.room(roomId)).role).toBe("member");
+  await say(page, `@${mei.username} now you are here`);
+  await warning.waitFor({ state: "detached" });
+
+  await admin.api.admin.changePerson(namesake.userId, { deactivated: true });
+  await page.goto(`/r/${roomId}/thread/1`);
+  await thread(page).getByRole("textbox", { name: "Reply" }).fill(`@${namesake.username} hello`);
+  await reply(page, "Who else?").waitFor();
+  await page.keyboard.press("Enter");
+  await thread(page).getByRole("note").filter({ hasText: "is deactivated" }).waitFor();
+  expect(await warning.count()).toBe(1);
+
+  await sidebar(page)
+    .getByRole("link", { name: `Ken (@${namesake.username})` })
+    .click();
+  await warning.filter({ hasText: "will not see your messages" }).waitFor();
+  await page.getByRole("main").locator("header").getByText("Deactivated").waitFor();
+  await admin.api.admin.changePerson(namesake.userId, { deactivated: false });
+  await warning.waitFor({ state: "detached" });
+  await page.context().close();
+});

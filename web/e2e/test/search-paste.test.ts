@@ -1,0 +1,34 @@
+import { expect, inject, onTestFinished, test } from "vitest";
+import { account, direct, pour } from "../src/accounts.js";
+import { launch, openSearch, searchField, Visitor } from "../src/browser.js";
+
+const url = inject("url");
+
+test("should find pasted text of several lines and of any length, with US times", async () => {
+  const browser = await launch();
+  onTestFinished(() => browser.close());
+  const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
+  const { roomId } = await direct(ann, ken);
+  const command = "tar -xzf seeds.tgz\nerror in: seeds -v";
+  const log = Array.from({ length: 80 }, (_, i) => `cc -o step${i} failed`).join("\n");
+  await pour(url, ken, roomId, [command, log]);
+  await expect.poll(async () => (await ann.api.search("step79")).messages.length).toBe(1);
+  const visitor = await Visitor.open(browser, url, { locale: "en-US" });
+  const { page } = visitor;
+  await visitor.comeBack(ann);
+  const hits = page.getByRole("region", { name: "Messages" }).getByRole("listitem");
+  await openSearch(page);
+  const filters = page.getByRole("group", { name: "Filters" });
+  await filters.waitFor();
+
+  await searchField(page).fill(command);
+  await hits.locator("mark").getByText("tar -xzf seeds.tgz error in: seeds -v").waitFor();
+  expect(await filters.getByRole("button", { pressed: true }).count()).toBe(0);
+  expect(await hits.locator("time").getAttribute("title")).toMatch(/ \d+, \d{4}.*\s[AP]M$/u);
+
+  await searchField(page).fill(log);
+  await page.getByText("Only its first 1,000 characters").waitFor();
+  await hits.locator("mark").getByText("cc -o step0 failed").waitFor();
+  expect(await searchField(page).inputValue()).toHaveLength(log.length);
+  expect(visitor.complaints).toEqual([]);
+});

@@ -1,0 +1,157 @@
+import { randomUUID } from "node:crypto";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, inject, test, vi } from "vitest";
+import { type Account, account, pour } from "../src/accounts.js";
+import { connectNow, launch, message, sidebar, Visitor } from "../src/browser.js";
+import { World } from "./model/world.js";
+
+const url = inject("url");
+const PHONE = { viewport: { width: 390, height: 780 } };
+let browser: Browser;
+let ken: Account;
+
+beforeAll(async () => {
+  [browser, ken] = await Promise.all([launch(), account(url, "Ken")]);
+});
+afterAll(() => browser.close());
+
+/** A new user in a group with Ken. */
+async function setUp() {
+  const ann = await account(url, "Ann");
+  const memberIds = [ann.userId];
+  const { roomId } = await ken.api.createRoom({ roomType: "group", name: "Garden", memberIds });
+  const send = (content: string, placement = {}) =>
+    ken.api.sendMessage(roomId, { clientId: randomUUID(), content, ...placement });
+  const expectRoom = (state: object) =>
+    expect.poll(() => ann.api.room(roomId)).toMatchObject(state);
+  return { ann, roomId, send, expectRoom };
+}
+
+const badge = (page: Page) => sidebar(page).getByRole("link", { name: "Ken mentioned you" });
+
+test("reading and writing in a thread on a phone leaves the room unread", async () => {
+  const { ann, roomId, send, expectRoom } = await setUp();
+  await send("first");
+  await send(`@${ann.username} in the room`);
+  await expectRoom({ lastSeq: 2 });
+  await send(`@${ann.username} in the thread`, { threadSeq: 1 });
+  await expectRoom({ unread: 2, unreadMentions: 2 });
+  const visitor = await Visitor.open(browser, url, PHONE);
+  const { page } = visitor;
+  await visitor.comeBack(ann, "/foryou");
+
+  await page.getByRole("link", { name: "in the thread" }).click();
+  await expectRoom({ mentions: [{ seq: 2 }] });
+  const reply = page.getByRole("complementary", { name: "Thread" }).getByRole("textbox");
+  await reply.fill("my reply");
+  await reply.press("Control+Enter");
+  await expectRoom({ lastSeq: 4 });
+  await send(`@${ann.username} once more`, { threadSeq: 1 });
+  await expectRoom({ lastSeq: 5, unreadThreads: 0, mentions: [{ seq: 2 }] });
+  expect(await ann.api.room(roomId)).toMatchObject({ readSeq: 0, unread: 2 });
+
+  await page.getByRole("button", { name: "Back to the conversation" }).click();
+  await expectRoom({ unread: 0, unreadMentions: 0 });
+  await page.context().close();
+});
+
+test("a mention stays until it is on screen, and the sidebar leads to it", async () => {
+  const { ann, roomId, send, expectRoom } = await setUp();
+  const filler = Array.from({ length: 60 }, (_, i) => `filler ${i}`);
+  await pour(url, ken, roomId, [`@${ann.username} far up`, ...filler]);
+  await expectRoom({ lastSeq: 61 });
+  await send(`@${ann.username} in a thread`, { threadSeq: 61 });
+  await expectRoom({ lastSeq: 62 });
+  await ann.api.markRead(roomId, 62);
+  const visitor = await Visitor.open(browser, url);
+  const { page } = visitor;
+  await visitor.comeBack(ann, `/r/${roomId}`);
+  await message(page, "filler 59").waitFor();
+  await send(`@${ann.username} at the end`);
+  await expectRoom({ readSeq: 63, mentions: [{ seq: 62 }, { seq: 1 }] });
+  await expect.poll(() => page.title()).toMatch(/^\(1\)/);
+
+  await badge(page).and(page.locator("[href$='/1']")).click();
+  await expectRoom({ mentions: [{ seq: 62 }] });
+  await badge(page).and(page.locator("[href$='/thread/61/62']")).click();
+  await expectRoom({ unreadMentions: 0 });
+  await expect.poll(() => page.title()).not.toMatch(/^\(/);
+
+  await send(`@${ann.username} in another thread`, { threadSeq: 2 });
+  await sidebar(page).getByRole("link", { name: "For you 1 new for you" }).click();
+  await page.getByRole("button", { name: "Mark all as read" }).click();
+  await expectRoom({ lastSeq: 64, unreadMentions: 0 });
+  await badge(page).waitFor({ state: "detached" });
+  expect(visitor.complaints).toEqual([]);
+  await page.context().close();
+});
+
+test("nothing is read behind a modal dialog", async () => {
+  const { ann, roomId, send, expectRoom } = await setUp();
+  const visitor = await Visitor.open(browser, url);
+  const { page } = visitor;
+  await visitor.comeBack(ann, `/r/${roomId}`);
+  await sidebar(page).getByRole("link", { name: "Garden" }).waitFor();
+  await send("first");
+  await expectRoom({ readSeq: 1 });
+  await sidebar(page).getByRole("button", { name: "Message someone" }).last().click();
+  await page.getByRole("dialog").locator("input").waitFor();
+
+  await send(`@${ann.username} behind the dialog`);
+  await page.locator("[role=log] [data-seq='2']").waitFor();
+  await page.evaluate(async () => {
+    for (let frame = 0; frame < 5; frame++) {
+      await new Promise(requestAnimationFrame);
+    }
+  });
+  expect(await page.title()).toMatch(/^\(1\)/);
+  expect(await ann.api.room(roomId)).toMatchObject({ unread: 1, unreadMentions: 1 });
+
+  await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
+  await expectRoom({ unread: 0, unreadMentions: 0 });
+  await page.context().close();
+});
+
+/** The title, the sidebar's links and the open list. The order of rooms is frozen while the user looks. */
+async function visibleState(page: Page) {
+  const links = await sidebar(page).getByRole("link").allTextContents();
+  const items = await page.getByRole("main").getByRole("listitem").allTextContents();
+  return { title: await page.title(), links: links.toSorted(), items };
+}
+
+test.each([
+  [3, "/foryou", /^Mentions/],
+  [4, "/foryou", /^Threads/],
+  [5, "/later", undefined],
+])("an open page looks like a fresh page: seed %i, %s", async (seed, path, tab) => {
+  const ann = await account(url, "Ann");
+  const world = await World.create(url, seed, ann);
+  const [visitor, other] = await Promise.all([
+    Visitor.open(browser, url),
+    Visitor.open(browser, url),
+  ]);
+  const choose = (page: Page) => tab && page.getByRole("main").getByText(tab).first().click();
+  const { page } = visitor;
+  await Promise.all([visitor.comeBack(ann, path), other.remember(ann)]);
+  await choose(page);
+
+  for (const isOffline of [false, true]) {
+    await page.context().setOffline(isOffline);
+    for (let step = 0; step < 25; step++) {
+      await world.step();
+    }
+    await page.context().setOffline(false);
+    await connectNow(page);
+    await other.page.goto(path);
+    await choose(other.page);
+    await vi.waitFor(
+      async () => {
+        const fresh = await visibleState(other.page);
+        expect(fresh.links.join()).toContain((await ann.api.me()).displayName);
+        expect(await visibleState(page), `seed ${seed}:\n${world.log.join("\n")}\n`).toEqual(fresh);
+      },
+      { timeout: 60_000 },
+    );
+  }
+  await Promise.all([page.context().close(), other.page.context().close()]);
+});

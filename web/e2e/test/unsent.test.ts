@@ -1,0 +1,91 @@
+import { randomUUID } from "node:crypto";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import { type Account, account } from "../src/accounts.js";
+import { composer, connectNow, launch, message, say, Visitor } from "../src/browser.js";
+
+const url = inject("url");
+let browser: Browser;
+let ann: Account;
+let ken: Account;
+
+beforeAll(async () => {
+  browser = await launch();
+  [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
+});
+afterAll(() => browser.close());
+
+const editor = (page: Page) => page.getByRole("textbox", { name: "Edit the message" });
+const banner = (page: Page) => page.getByRole("region", { name: "Unsent text" });
+
+/** Opens a room of Ken's as Ann, with the editor open on her only message. */
+async function startEditing() {
+  const { roomId } = await ken.api.createRoom({
+    roomType: "group",
+    name: "Plans",
+    memberIds: [ann.userId],
+  });
+  await ann.api.sendMessage(roomId, { clientId: randomUUID(), content: "At nine" });
+  // A row below the editor, which its suggestions must cover.
+  await ken.api.sendMessage(roomId, { clientId: randomUUID(), content: "Fine\n".repeat(8) });
+  const visitor = await Visitor.open(browser, url);
+  await visitor.comeBack(ann, `/r/${roomId}`);
+  const { page } = visitor;
+  await message(page, "At nine").waitFor();
+  await page.locator("[data-message-tools]").waitFor();
+  await composer(page).press("ArrowUp");
+  await editor(page).and(page.locator(":focus")).waitFor();
+  return { visitor, page, roomId };
+}
+
+test("should keep an edit through a reload and a conflict with another device", async () => {
+  const { visitor, page, roomId } = await startEditing();
+  await page.keyboard.type(" with @");
+  await page.getByRole("option", { name: /Ken/ }).click();
+  const text = `At nine with @${ken.username}`;
+  await expect.poll(() => editor(page).inputValue()).toBe(`${text} `);
+
+  await ann.api.changes.edit(roomId, 1, "At ten");
+  await page.reload();
+  await message(page, "At ten").getByRole("button", { name: "Continue editing" }).click();
+  await editor(page).press("Enter");
+  await message(page, "edited on another device")
+    .getByRole("button", { name: "Edit again" })
+    .click();
+  await editor(page).press("Enter");
+
+  await expect.poll(async () => (await ann.api.changes.message(roomId, 1)).content).toBe(text);
+  await banner(page).waitFor({ state: "detached" });
+  expect(visitor.complaints).toEqual([]);
+  await page.context().close();
+});
+
+test("should recover rejected text in an archived room and after the room is deleted", async () => {
+  const { page, roomId } = await startEditing();
+  await page.context().setOffline(true);
+  await page.getByTestId("connection").waitFor();
+  await editor(page).fill("My edit");
+  await editor(page).press("Enter");
+  await say(page, "First message");
+  await say(page, "Second message");
+  await composer(page).fill("My draft");
+  await ken.api.updateRoom(roomId, { archived: true });
+  await page.context().setOffline(false);
+  await connectNow(page);
+  await banner(page).getByText("4 messages or edits were not sent.").waitFor();
+  await message(page, "First message").getByText("This conversation is archived.").waitFor();
+
+  await ken.api.updateRoom(roomId, { archived: false });
+  await composer(page).waitFor();
+  await message(page, "First message").getByRole("button", { name: "Edit", exact: true }).click();
+  await expect.poll(() => composer(page).inputValue()).toBe("My draft\nFirst message");
+
+  await ken.api.deleteRoom(roomId);
+  await composer(page).waitFor({ state: "detached" });
+  await page.reload();
+  await banner(page).getByRole("button", { name: "Show" }).click();
+  for (const text of ["My edit", "Second message", "My draft"]) {
+    await banner(page).getByText(text).waitFor();
+  }
+  await page.context().close();
+});

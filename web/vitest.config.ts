@@ -1,0 +1,91 @@
+import { defineConfig } from "vitest/config";
+import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { SOURCES } from "./e2e/src/sources.ts";
+import { TierJUnitReporter } from "./junit-reporter.ts";
+
+/** Browser test files that start their own servers. They run first, so that no worker idles at the end. */
+const SLOWEST = /e2e\/test\/(cluster|page|proxies)\.test\.ts$/;
+/** App tests that create a whole chat, which leaves listeners on the window. */
+const NEEDS_OWN_WINDOW = ["src/chat/chat.test.ts", "src/chat/lastVisit.test.ts"];
+
+/** JUnit class names are paths within a workspace. */
+const WORKSPACE = /^(app|e2e|packages\/client)\//;
+
+/** Orders files by name. The default order depends on the durations of the previous run. */
+class FixedOrder extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const key = ({ project, moduleId }: TestSpecification) =>
+      `${project.name} ${SLOWEST.test(moduleId) ? 0 : 1} ${moduleId}`;
+    return files.toSorted((a, b) => (key(a) < key(b) ? -1 : 1));
+  }
+}
+
+/** The timeouts only end tests that hang. Files share a worker and its imported modules. */
+const COMMON = {
+  testTimeout: 120_000,
+  hookTimeout: 120_000,
+  isolate: false,
+  tags: [
+    { name: "journey", description: "A browser test of the default tier." },
+    { name: "long", description: "A speed budget. Needs an idle machine." },
+  ],
+};
+
+function app(name: string, files: { include: string[]; exclude?: string[]; isolate?: boolean }) {
+  return {
+    extends: "./app/vite.config.ts",
+    root: `${import.meta.dirname}/app`,
+    test: {
+      ...COMMON,
+      name,
+      pool: "threads",
+      environment: "jsdom",
+      setupFiles: ["test/setup.ts"],
+      restoreMocks: true,
+      ...files,
+    },
+  };
+}
+
+export default defineConfig({
+  test: {
+    maxWorkers: 1,
+    sequence: { sequencer: FixedOrder },
+    tags: COMMON.tags,
+    reporters: [
+      "default",
+      new TierJUnitReporter({
+        classnameTemplate: ({ filename }) => filename.replace(WORKSPACE, ""),
+      }),
+    ],
+    outputFile: { junit: "target/surefire-reports/TEST-web-file.xml" },
+    projects: [
+      {
+        root: `${import.meta.dirname}/packages/client`,
+        test: {
+          ...COMMON,
+          name: "client",
+          pool: "threads",
+          include: ["test/**/*.test.ts"],
+          setupFiles: ["test/fake/setup.ts"],
+        },
+      },
+      app("app", { include: ["{src,test}/**/*.test.{ts,tsx}"], exclude: NEEDS_OWN_WINDOW }),
+      app("app-isolated", { include: NEEDS_OWN_WINDOW, isolate: true }),
+      {
+        ...SOURCES,
+        root: `${import.meta.dirname}/e2e`,
+        test: {
+          ...COMMON,
+          name: "browser",
+          include: ["test/**/*.test.ts"],
+          globalSetup: ["src/shared-server.ts"],
+          testTimeout: 300_000,
+          hookTimeout: 300_000,
+          expect: { poll: { timeout: 60_000 } },
+          sequence: { groupOrder: 1 },
+        },
+      },
+    ],
+  },
+});
