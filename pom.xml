@@ -17,6 +17,7 @@
   <!-- In build order: the local cluster knows nothing of the server but how to start its jar, so the
        server's own integration tests can use it; the client knows the wire contract only. -->
   <modules>
+    <module>testing</module>
     <module>deploy/local</module>
     <module>deploy/cassandra</module>
     <module>deploy/check</module>
@@ -48,13 +49,50 @@
     <jmh.version>1.37</jmh.version>
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <errorprone>
+      -Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.*
+      -XepOpt:NullAway:OnlyNullMarked=true -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF
+      ${errorprone.unused}
+    </errorprone>
+    <!-- The most expensive checks for libraries that Kodama does not use: Guava, Truth, Joda-Time, Protocol Buffers, RxJava,
+         Flogger, Mockito, Android, AutoValue, JUnit 3 and 4, and Error Prone's own API and annotations. -->
+    <errorprone.unused>
+      -Xep:ForOverride:OFF -Xep:DistinctVarargsChecker:OFF -Xep:TruthIncompatibleType:OFF -Xep:TruthAssertExpected:OFF
+      -Xep:ChainedAssertionLosesContext:OFF -Xep:FloatingPointAssertionWithinEpsilon:OFF -Xep:ShouldHaveEvenArgs:OFF
+      -Xep:FutureTransformAsync:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF
+      -Xep:JodaDurationWithMillis:OFF -Xep:JodaDateTimeConstants:OFF -Xep:PrivateSecurityContractProtoAccess:OFF
+      -Xep:ProtoBuilderReturnValueIgnored:OFF -Xep:MixedDescriptors:OFF -Xep:ProtoTruthMixedDescriptors:OFF
+      -Xep:LiteByteStringUtf8:OFF -Xep:RxReturnValueIgnored:OFF -Xep:FloggerArgumentToString:OFF
+      -Xep:DirectInvocationOnMock:OFF -Xep:MockNotUsedInProduction:OFF -Xep:DoNotMock:OFF
+      -Xep:WakelockReleasedDangerously:OFF -Xep:IsLoggableTagLength:OFF -Xep:AutoValueSubclassLeaked:OFF
+      -Xep:ASTHelpersSuggestions:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF
+      -Xep:JUnit3TestNotRun:OFF -Xep:JUnit4TestsNotRunWithinEnclosed:OFF -Xep:JUnitIncompatibleType:OFF
+      -Xep:RestrictedApi:OFF -Xep:IncompatibleArgumentType:OFF -Xep:CompileTimeConstant:OFF
+      -Xep:LenientFormatStringValidation:OFF -Xep:ExpensiveLenientFormatString:OFF -Xep:FormatStringShouldUsePlaceholders:OFF
+      -Xep:CheckNotNullMultipleTimes:OFF
+    </errorprone.unused>
     <!-- Tests start dozens of JVMs that live for seconds: optimising their code would take most of two cores, and
          verifying it an eighth of each start. The servers of the browser's tests and of the package's check verify it. -->
     <short.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</short.jvm>
+    <!-- The default test tier. The profiles system-tier and long-tier select the others. -->
+    <tests.included/>
+    <tests.excluded>system | long</tests.excluded>
+    <server.forks>2</server.forks>
+    <!-- For cassandra, bench and verify. The default tier leaves them out, so the system tier also runs their untagged tests. -->
+    <tool.tests.included/>
+    <!-- The server's tests can be switched separately, so that a second Maven process runs the rest beside them. -->
+    <skipTests>false</skipTests>
+    <skipServerTests>${skipTests}</skipServerTests>
   </properties>
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>io.kodama</groupId>
+        <artifactId>kodama-testing</artifactId>
+        <version>${project.version}</version>
+        <scope>test</scope>
+      </dependency>
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
@@ -211,10 +249,10 @@
               <include>**/*Test.java</include>
               <include>**/*IT.java</include>
             </includes>
-            <!-- integration tests mostly wait: for a service to start, for a lease to expire -->
-            <forkCount>2</forkCount>
-            <!-- What fails once among killed services and busy cores is run again, and named at the end. -->
-            <rerunFailingTestsCount>1</rerunFailingTestsCount>
+            <groups>${tests.included}</groups>
+            <excludedGroups>${tests.excluded}</excludedGroups>
+            <forkCount>1</forkCount>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <argLine>-Xmx1g ${short.jvm} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
             <!-- for the servers that tests start -->
             <environmentVariables>
@@ -264,6 +302,48 @@
   </build>
 
   <profiles>
+    <!-- Test tiers: see CONTRIBUTING.md. A class can have tests in several tiers, so each tier has its own report files. -->
+    <profile>
+      <id>system-tier</id>
+      <properties>
+        <surefire.reportNameSuffix>system</surefire.reportNameSuffix>
+        <tests.included>system</tests.included>
+        <tests.excluded>long</tests.excluded>
+        <server.forks>1</server.forks>
+      </properties>
+    </profile>
+    <profile>
+      <id>long-tier</id>
+      <properties>
+        <surefire.reportNameSuffix>long</surefire.reportNameSuffix>
+        <tests.included>long</tests.included>
+        <tool.tests.included>long</tool.tests.included>
+        <tests.excluded/>
+        <server.forks>1</server.forks>
+      </properties>
+    </profile>
+    <!-- Runs the gates in a build directory of their own, so that tests can run beside them: mvn -Plint test-compile. -->
+    <profile>
+      <id>lint</id>
+      <properties>
+        <maven.resources.skip>true</maven.resources.skip>
+        <mdep.skip>true</mdep.skip>
+      </properties>
+      <build>
+        <directory>${project.basedir}/target/lint</directory>
+      </build>
+    </profile>
+    <!-- Runs tests on the output of an earlier build and leaves it unchanged: mvn -P'prebuilt,!gates' compile surefire:test.
+         A failed test does not stop later modules; TestSummary reports it. -->
+    <profile>
+      <id>prebuilt</id>
+      <properties>
+        <maven.resources.skip>true</maven.resources.skip>
+        <maven.main.skip>true</maven.main.skip>
+        <mdep.skip>true</mdep.skip>
+        <maven.test.failure.ignore>true</maven.test.failure.ignore>
+      </properties>
+    </profile>
     <!-- The gates are on unless -Dquick is given: formatting, javac warnings, Error Prone and NullAway as
          errors, one version of every dependency. -Dquick also skips the tests. -->
     <profile>
@@ -312,27 +392,13 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <fork>true</fork>
+              <!-- Error Prone runs in Maven's JVM. .mvn/jvm.config exports the javac packages that it needs. -->
               <compilerArgs>
                 <arg>-Xlint:all,-processing,-serial,-classfile,-requires-automatic,-this-escape,-path,-options</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF</arg>
-                <!-- a compiler that lives for a minute must not spend most of it on compiling itself -->
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
@@ -347,6 +413,25 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:JSpecifyMode=false</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <!-- Tests are linted, but their nullness is not type-checked. -->
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${errorprone} -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

@@ -76,7 +76,15 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.kodama</groupId>
+      <artifactId>kodama-testing</artifactId>
+    </dependency>
   </dependencies>
+
+  <properties>
+    <tests.included>${tool.tests.included}</tests.included>
+  </properties>
 
   <build>
     <finalName>kodama-bench</finalName>

@@ -45,6 +45,10 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.kodama</groupId>
+      <artifactId>kodama-testing</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -54,7 +58,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>1</forkCount>
+          <!-- Compiled here as a superclass. It runs in the server module. -->
+          <excludes>
+            <exclude>**/RemoteDifferenceIT.java</exclude>
+            <exclude>**/*$*</exclude>
+          </excludes>
           <!-- for the nodes that tests start too: they live for a minute -->
           <environmentVariables>
             <JDK_JAVA_OPTIONS>-XX:TieredStopAtLevel=1</JDK_JAVA_OPTIONS>
@@ -128,6 +136,7 @@
   </build>
 
   <properties>
+    <tests.included>${tool.tests.included}</tests.included>
     <beside.server>${project.basedir}/../server/target/cassandra</beside.server>
   </properties>
 

@@ -65,6 +65,21 @@
   </build>
 
   <profiles>
+    <!-- In a profile, so that the client can be published without building any other module. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.kodama</groupId>
+          <artifactId>kodama-testing</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- what a project needs of it that is not here: ./kodama package -->
     <profile>
       <id>publish</id>

@@ -375,6 +375,10 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.kodama</groupId>
+      <artifactId>kodama-testing</artifactId>
+    </dependency>
   </dependencies>
 
   <properties>
@@ -397,36 +401,23 @@
       </resource>
     </resources>
     <plugins>
-      <!-- whole clusters are tested one after another, and after everything else -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <configuration>
-              <!-- two of them left a third of two cores idle -->
-              <forkCount>3</forkCount>
-              <excludedGroups>end-to-end</excludedGroups>
-            </configuration>
-          </execution>
-          <execution>
-            <id>end-to-end</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <forkCount>1</forkCount>
-              <groups>end-to-end</groups>
-            </configuration>
-          </execution>
-        </executions>
+        <configuration>
+          <forkCount>${server.forks}</forkCount>
+          <skipTests>${skipServerTests}</skipTests>
+          <systemPropertyVariables>
+            <kodama.test.jar>${project.build.directory}/kodama.jar</kodama.test.jar>
+            <kodama.test.preview-seconds>60</kodama.test.preview-seconds>
+          </systemPropertyVariables>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- before the tests, so that the page can be tried in a browser meanwhile -->
+          <!-- before the tests, which start servers from it -->
           <execution>
             <id>default-jar</id>
             <phase>process-classes</phase>

@@ -63,21 +63,23 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.kodama</groupId>
+      <artifactId>kodama-testing</artifactId>
+    </dependency>
   </dependencies>
 
   <properties>
-    <left.out>long</left.out>
+    <tests.included>${tool.tests.included}</tests.included>
   </properties>
 
   <build>
     <finalName>kodama-verify</finalName>
     <plugins>
-      <!-- a cluster under faults takes minutes: ./kodama test -Dlong -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <excludedGroups>${left.out}</excludedGroups>
           <systemPropertyVariables>
             <kodama.cassandra.lib>${project.basedir}/../deploy/cassandra/target/lib</kodama.cassandra.lib>
           </systemPropertyVariables>
@@ -138,18 +140,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>long</id>
-      <activation>
-        <property>
-          <name>long</name>
-        </property>
-      </activation>
-      <properties>
-        <left.out/>
-      </properties>
-    </profile>
-  </profiles>
 </project>

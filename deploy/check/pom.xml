@@ -50,23 +50,18 @@
       <version>7.4.0</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.kodama</groupId>
+      <artifactId>kodama-testing</artifactId>
+    </dependency>
   </dependencies>
 
   <properties>
     <helm.version>0.0.14</helm.version>
-    <left.out>long</left.out>
   </properties>
 
   <build>
     <plugins>
-      <!-- containers take half an hour: ./kodama test -Dlong -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <excludedGroups>${left.out}</excludedGroups>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -76,18 +71,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>long</id>
-      <activation>
-        <property>
-          <name>long</name>
-        </property>
-      </activation>
-      <properties>
-        <left.out/>
-      </properties>
-    </profile>
-  </profiles>
 </project>

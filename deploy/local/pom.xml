@@ -20,6 +20,10 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.kodama</groupId>
+      <artifactId>kodama-testing</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -33,9 +33,13 @@ password() {
   tr -d '\r\n' <"$1"
 }
 
+sha256() { # macOS has only shasum
+  if command -v sha256sum >/dev/null; then sha256sum; else shasum -a 256; fi
+}
+
 user() { # user NAME FILE RULES: a line of Redis' configuration
   secret=$(password "$2")
-  echo "user $1 reset on #$(printf %s "$secret" | sha256sum | cut -d ' ' -f 1)" "$3"
+  echo "user $1 reset on #$(printf %s "$secret" | sha256 | cut -d ' ' -f 1)" "$3"
 }
 
 granted() {

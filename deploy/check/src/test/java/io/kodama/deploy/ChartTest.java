@@ -28,6 +28,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * What Helm makes of the chart is what Kubernetes accepts. KEDA's and the Prometheus operator's own
  * kinds are not described here: of these only names are held to each other.
  */
+@Tag("system")
 class ChartTest {
 
   private static final Map<String, String> MODELS =

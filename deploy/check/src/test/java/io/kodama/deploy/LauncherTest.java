@@ -87,6 +87,7 @@ class LauncherTest {
 
   @Test
   void shouldInstallNothingForWhoAsksForHelp() throws Exception {
+    program("scripts/programs", Source.read(Source.ROOT.resolve("scripts/programs")));
     file("verify/pom.xml", "", BUILT.minusSeconds(60));
     for (String module : List.of("verify", "client", "deploy/local")) {
       Files.createDirectories(folder.resolve(module + "/src/main"));
@@ -117,7 +118,7 @@ class LauncherTest {
     Run run = run(List.of("env", "PATH=" + path), "verify", "--help");
 
     assertThat(run.err()).isEmpty();
-    assertThat(run.out()).contains("programs that are not here yet: redis-server");
+    assertThat(run.out()).contains("programs that are not installed: redis");
   }
 
   @ParameterizedTest
@@ -210,7 +211,8 @@ class LauncherTest {
     command.add(launcher.toString());
     command.addAll(List.of(arguments));
     Path err = Files.createTempFile(folder, "err", ".txt");
-    Process process = new ProcessBuilder(command).redirectError(err.toFile()).start();
+    Process process =
+        new ProcessBuilder(command).directory(folder.toFile()).redirectError(err.toFile()).start();
     String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     return new Run(process.waitFor(), out, Files.readString(err));
   }

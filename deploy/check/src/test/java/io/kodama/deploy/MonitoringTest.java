@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,6 +30,7 @@ class MonitoringTest {
   @TempDir Path folder;
 
   @Test
+  @Requires(Program.PROMTOOL)
   void shouldSoundWhenTheyShouldAndKeepQuietOtherwise() throws Exception {
     promtool("test", "rules", PROMETHEUS.resolve("alerts-test.yml").toString());
   }
@@ -39,6 +42,7 @@ class MonitoringTest {
   }
 
   @Test
+  @Requires(Program.PROMTOOL)
   void shouldDrawOnlyWhatPrometheusUnderstands() throws Exception {
     StringBuilder rules = new StringBuilder("groups:\n  - name: dashboards\n    rules:\n");
     Set<String> ids = new HashSet<>();
