@@ -211,10 +211,11 @@ class FilesIT {
   void shouldKeepANameAndEscapeItInTheHeader(String name, String escaped) throws Exception {
     JsonNode file = sent(name, "hello");
     String form =
-        "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"%s\"\r\n\r\nhello\r\n--x--\r\n";
+        "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"%s\"\r\n\r\nhello\r\n--x--\r\n"
+            .formatted(name);
 
     assertThat(file.get("name").textValue()).isEqualTo(name);
-    assertThat(form(form.formatted(name)).json().get("name").textValue()).isEqualTo(name);
+    assertThat(form(form).json().get("name").textValue()).isEqualTo(name);
     HttpResponse<byte[]> response = download(link(ann, file.get("file_id").textValue()));
     assertThat(response.headers().firstValue("Content-Disposition"))
         .hasValueSatisfying(value -> assertThat(value).endsWith("; filename*=UTF-8''" + escaped));

@@ -30,8 +30,14 @@ class WebhookPayloadTest {
         arguments("token=x&payload=%7B%22text%22%3A%22a+%2B%0A%22%7D&channel=x", "a +\n"),
         arguments("%7B%22text%22%3A%22a%22%7D", "a"),
         arguments(
-            "--x\r\nContent-Disposition: form-data; name=\"payload\"\r\n\r\n"
-                + "{\"text\": \"a\n森\"}\r\n--x--\r\n",
+            """
+            --x\r
+            Content-Disposition: form-data; name="payload"\r
+            \r
+            {"text": "a
+            森"}\r
+            --x--\r
+            """,
             "a\n森"));
   }
 
