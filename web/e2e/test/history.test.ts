@@ -1,20 +1,25 @@
 import { randomUUID } from "node:crypto";
 import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test, vi } from "vitest";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { type Account, account, direct, pour } from "../src/accounts.js";
 import { delivery, jump, launch, message, messages, say, Visitor } from "../src/browser.js";
+import { KodamaServer } from "../src/server.js";
 
-const url = inject("url");
 const COUNT = 10_000;
 /** Pixels of one turn of the wheel; less than half of the list, so that a mark stays on the page. */
 const TURN = 250;
+let server: KodamaServer;
+let url: string;
 let browser: Browser;
 let ann: Account;
 let ken: Account;
 let roomId: string;
 
 beforeAll(async () => {
-  browser = await launch();
+  // Not the shared server: indexing these messages would delay the searches of other tests.
+  [server, browser] = await Promise.all([KodamaServer.start(), launch()]);
+  url = server.url;
+  await account(url, "Admin");
   [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   ({ roomId } = await direct(ann, ken));
   const contents = Array.from({ length: COUNT }, (_, i) => content(i + 1));
@@ -26,7 +31,7 @@ beforeAll(async () => {
   // As a page does for what is written on it.
   await ann.api.markRead(roomId, COUNT);
 });
-afterAll(() => browser.close());
+afterAll(() => Promise.all([browser.close(), server.close()]));
 
 /** Lengths as people write them, so that heights can only be known by measuring. */
 function content(n: number): string {

@@ -1,9 +1,9 @@
 import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { type Account, account, pour } from "../src/accounts.js";
 import { launch, message, messages, Visitor } from "../src/browser.js";
+import { KodamaServer } from "../src/server.js";
 
-const url = inject("url");
 /** Messages that the reader knows already. */
 const READ = 200;
 /** Pixels by which what is read may move. */
@@ -15,15 +15,20 @@ const SLOW = {
   downloadThroughput: 180_000,
   uploadThroughput: 84_375,
 };
+let server: KodamaServer;
+let url: string;
 let browser: Browser;
 let ann: Account;
 let ken: Account;
 
 beforeAll(async () => {
-  browser = await launch();
+  // Not the shared server: indexing these messages would delay the searches of other tests.
+  [server, browser] = await Promise.all([KodamaServer.start(), launch()]);
+  url = server.url;
+  await account(url, "Admin");
   [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
 });
-afterAll(() => browser.close());
+afterAll(() => Promise.all([browser.close(), server.close()]));
 
 /** A room in which that many messages are new to Ken. */
 async function roomWith(unread: number): Promise<string> {
