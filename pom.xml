@@ -74,6 +74,8 @@
     <!-- Tests start dozens of JVMs that live for seconds: optimising their code would take most of two cores, and
          verifying it an eighth of each start. The servers of the browser's tests and of the package's check verify it. -->
     <short.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</short.jvm>
+    <!-- Set by scripts/test where the kernel offers transparent huge pages. -->
+    <huge.pages/>
     <!-- The default test tier. The profiles system-tier and long-tier select the others. -->
     <tests.included/>
     <tests.excluded>system | long</tests.excluded>
@@ -253,7 +255,7 @@
             <excludedGroups>${tests.excluded}</excludedGroups>
             <forkCount>1</forkCount>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <argLine>-Xmx1g ${short.jvm} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
+            <argLine>-Xms512m -Xmx1g ${huge.pages} ${short.jvm} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
             <!-- for the servers that tests start -->
             <environmentVariables>
               <KODAMA_JAVA_OPTS>${short.jvm}</KODAMA_JAVA_OPTS>
