@@ -30,6 +30,9 @@ import { useDroppedFiles } from "./useDroppedFiles";
 const ComposerFiles = later(() => import("./ComposerFiles"));
 const ComposerQuote = later(() => import("./ComposerQuote"));
 
+/** The input in which the user last typed. */
+let lastTyped: HTMLTextAreaElement | null = null;
+
 /** Sends new messages and slash commands. Keeps one draft for each room and thread. */
 export function Composer({
   room,
@@ -79,12 +82,15 @@ export function Composer({
   );
   useEffect(() => {
     // Where there is a keyboard on the desk, writing can begin at once; on a phone one would pop up.
-    if (isDesk()) {
+    // A thread that loads late must not take the rest of a sentence from the room's input.
+    const isTyping = lastTyped === document.activeElement && lastTyped?.value;
+    if (isDesk() && !isTyping) {
       area.current?.focus();
     }
   }, []);
 
   const write = (next: Draft) => {
+    lastTyped = area.current;
     keep(next);
     setTrouble(null);
     allUploads.post(place, undefined);

@@ -37,7 +37,7 @@ function setUp(roomId = "r1") {
     </ChatProvider>,
   );
   const box = screen.getByRole("textbox", { name: "Message to #general" });
-  return { client, files, store, box, view };
+  return { chat, client, files, store, box, view };
 }
 
 beforeEach(() => {
@@ -50,6 +50,20 @@ describe("Composer", () => {
     await userEvent.type(box, "  hello  {Enter}");
     expect(client.send).toHaveBeenCalledExactlyOnceWith("r1", "hello");
     expect(box).toHaveValue("");
+  });
+
+  it.each([
+    ["half a sente", "Message to #general"],
+    ["sent{Enter}", "Reply"],
+  ])("gives a thread that loads after typing %j the focus only if idle", async (keys, focused) => {
+    const { chat, box } = setUp();
+    await userEvent.type(box, keys);
+    render(
+      <ChatProvider value={chat}>
+        <Composer room={room({ roomId: "r1" })} rootSeq={1} />
+      </ChatProvider>,
+    );
+    expect(screen.getByRole("textbox", { name: focused })).toHaveFocus();
   });
 
   it("shouldBreakTheLineOnShiftEnter", async () => {
