@@ -3,8 +3,10 @@ import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import {
   composer,
+  delivery,
   details,
   launch,
+  messageToolsReady,
   openDetails,
   sidebar,
   signOut,
@@ -73,4 +75,27 @@ test("should explain a panel that cannot be loaded, and show it when the network
   expect(await dialog.count()).toBe(0);
   expect(await composer(page).inputValue()).toBe("Half a thought");
   await context.close();
+});
+
+test("should keep working if the script of the unsent text banner cannot be loaded", async () => {
+  const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
+  const { roomId } = await direct(ann, ken);
+  const visitor = await Visitor.open(browser, url, { serviceWorkers: "block" });
+  const { page } = visitor;
+  const script = /\/assets\/recovery-/;
+  await page.route(script, (route) => route.abort());
+  const failed = page.waitForEvent("requestfailed", (request) => script.test(request.url()));
+  await visitor.comeBack(ann, `/r/${roomId}`);
+  await failed;
+
+  // A draft makes the page render the banner.
+  await composer(page).fill("Still here");
+  await page.reload();
+  await expect.poll(() => composer(page).inputValue()).toBe("Still here");
+  await messageToolsReady(page);
+  await composer(page).press("Enter");
+
+  await delivery(page, "Still here", "acked").waitFor();
+  expect(visitor.complaints).toEqual([]);
+  await page.context().close();
 });

@@ -1,5 +1,5 @@
 import type { Message } from "@kodama/client";
-import { Fragment, lazy, type ReactNode, Suspense, useSyncExternalStore } from "react";
+import { lazy, type ReactNode, Suspense, useSyncExternalStore } from "react";
 import { useChat } from "../../chat/context";
 import { editPlaceOf, useEditing } from "../../chat/editing";
 import { later, withTexts } from "../../ui/later";
@@ -10,7 +10,7 @@ export const loadRecovery = withTexts(() => import("./recovery"));
 const MessageEdit = later(async () => ({ default: (await loadRecovery()).MessageEdit }));
 // The user did not ask for the banner, so a failure to load it must not reload the page.
 const UnsentBanner = lazy(async () => ({
-  default: (await loadRecovery().catch(() => undefined))?.UnsentBanner ?? Fragment,
+  default: (await loadRecovery().catch(() => undefined))?.UnsentBanner ?? (() => null),
 }));
 
 const isRefused = ({ state }: { readonly state: string }) => state === "refused";
