@@ -67,6 +67,21 @@ describe("the place that is kept", () => {
     expect(list.offset).toBe(900);
   });
 
+  it("returns to the end after the virtualizer scrolls to a stale offset", () => {
+    const keeper = new Keeper();
+    const list = new FakeList(many(20));
+    keeper.toEnd(list);
+    list.heights.push(["more", 71]);
+    keeper.rowsChanged(list);
+
+    list.scrollTo(1_538);
+    keeper.adjusted();
+    keeper.rowsChanged(list);
+    keeper.scrolled(list);
+
+    expect(list.offset).toBe(1_571);
+  });
+
   it("shouldNotGoUnderABarThatComesAboveTheListLater", () => {
     const keeper = new Keeper();
     const list = new FakeList(many(20));

@@ -91,6 +91,13 @@ export class Keeper {
     this.#laid = this.#lay(list);
   }
 
+  /** Call when the virtualizer has scrolled the list. It may have used a stale offset and missed the end. */
+  adjusted(): void {
+    if (this.atEnd) {
+      this.#laid = null;
+    }
+  }
+
   /** To be called whenever rows have changed. Where the place has not moved among them, this costs next to nothing. */
   rowsChanged(list: ListOnScreen): void {
     if (this.#lay(list) !== this.#laid) {

@@ -1,4 +1,4 @@
-import { type ReactVirtualizer, useVirtualizer } from "@tanstack/react-virtual";
+import { elementScroll, type ReactVirtualizer, useVirtualizer } from "@tanstack/react-virtual";
 import {
   type RefObject,
   startTransition,
@@ -83,6 +83,10 @@ export function useRowsOnPage(
     directDomUpdates: true,
     // A transformed row would be a layer of its own, which costs more than it saves.
     directDomUpdatesMode: "position",
+    scrollToFn: (offset, options, instance) => {
+      elementScroll(offset, options, instance);
+      keeper.adjusted();
+    },
     onChange: (instance) => {
       const list = listOf(instance);
       if (list) {
