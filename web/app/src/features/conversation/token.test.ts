@@ -34,7 +34,7 @@ test("an emoji may be named to its end", () => {
   expect(namedEmoji("a: b:", 5)).toBeNull();
 });
 
-/** What is suggested or replaced at any moment while a text is typed. */
+/** Returns the suggestions and replacements that occur while a text is typed. */
 function whileTyping(text: string) {
   const prefixes = Array.from(text, (_, index) => text.slice(0, index + 1));
   return {

@@ -50,7 +50,7 @@ export function partsOf(text: string): readonly Part[] {
   });
 }
 
-/** Whether somebody is about to write its value: as a word it would find nothing. */
+/** Whether a filter has no complete value yet. Searching for it as a word would find nothing. */
 function isUnfinished({ filter, value }: Part): boolean {
   switch (filter) {
     case undefined:
