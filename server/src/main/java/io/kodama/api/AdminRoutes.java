@@ -6,7 +6,7 @@ import io.kodama.auth.CredentialRegistry;
 import io.kodama.auth.CredentialRegistry.Issue;
 import io.kodama.auth.CredentialRegistry.Token;
 import io.kodama.message.UserId;
-import io.kodama.store.UserStore;
+import io.kodama.store.postgres.UserStore;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

@@ -4,9 +4,9 @@ import static io.kodama.api.Permission.ADMIN_READ;
 import static io.kodama.api.Permission.USER_READ;
 
 import io.kodama.message.UserId;
-import io.kodama.store.AuditStore;
-import io.kodama.store.AuditStore.Action;
-import io.kodama.store.ProfileStore.Person;
+import io.kodama.store.postgres.AuditStore;
+import io.kodama.store.postgres.AuditStore.Action;
+import io.kodama.store.postgres.ProfileStore.Person;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;

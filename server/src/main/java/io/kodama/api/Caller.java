@@ -3,7 +3,7 @@ package io.kodama.api;
 import io.kodama.message.DeviceId;
 import io.kodama.message.UserId;
 import io.kodama.store.Credential;
-import io.kodama.store.TokenStore.Right;
+import io.kodama.store.postgres.TokenStore.Right;
 import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

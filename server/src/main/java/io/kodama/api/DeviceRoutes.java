@@ -6,10 +6,10 @@ import static io.kodama.api.Permission.USER_WRITE;
 
 import io.kodama.message.DeviceId;
 import io.kodama.message.PushKind;
-import io.kodama.store.DeviceStore;
-import io.kodama.store.DeviceStore.Device;
-import io.kodama.store.DeviceStore.Payload;
-import io.kodama.store.DeviceStore.Subscription;
+import io.kodama.store.postgres.DeviceStore;
+import io.kodama.store.postgres.DeviceStore.Device;
+import io.kodama.store.postgres.DeviceStore.Payload;
+import io.kodama.store.postgres.DeviceStore.Subscription;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.kodama.api;
 
-import io.kodama.store.ExternalIdStore;
-import io.kodama.store.ExternalIdStore.Kind;
+import io.kodama.store.postgres.ExternalIdStore;
+import io.kodama.store.postgres.ExternalIdStore.Kind;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -5,8 +5,8 @@ import static io.kodama.api.Permission.USER_READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.auth.TeamRules;
-import io.kodama.store.FileFigureStore;
-import io.kodama.store.FileFigureStore.Figures;
+import io.kodama.store.postgres.FileFigureStore;
+import io.kodama.store.postgres.FileFigureStore.Figures;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -9,7 +9,7 @@ import io.kodama.media.FileName;
 import io.kodama.message.FileId;
 import io.kodama.message.UserId;
 import io.kodama.store.Credential;
-import io.kodama.store.FileStore.Found;
+import io.kodama.store.postgres.FileStore.Found;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

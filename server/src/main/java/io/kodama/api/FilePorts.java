@@ -4,8 +4,8 @@ import io.kodama.attachments.FileLinks;
 import io.kodama.attachments.Receiver;
 import io.kodama.attachments.Uploads;
 import io.kodama.files.FileVault;
-import io.kodama.store.FileFigureStore;
-import io.kodama.store.FileStore;
+import io.kodama.store.postgres.FileFigureStore;
+import io.kodama.store.postgres.FileStore;
 import java.util.Optional;
 
 /**

@@ -2,7 +2,7 @@ package io.kodama.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.message.UserId;
-import io.kodama.store.MemberStateStore.MemberState;
+import io.kodama.store.postgres.MemberStateStore.MemberState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

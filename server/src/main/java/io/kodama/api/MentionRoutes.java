@@ -3,7 +3,7 @@ package io.kodama.api;
 import static io.kodama.api.Permission.READ;
 
 import io.kodama.store.ChangeStore;
-import io.kodama.store.MentionStore;
+import io.kodama.store.postgres.MentionStore;
 import java.util.List;
 
 /** Where the caller is named. */

@@ -9,7 +9,7 @@ import io.kodama.message.FileId;
 import io.kodama.message.Placement;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
-import io.kodama.store.ProfileStore;
+import io.kodama.store.postgres.ProfileStore;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

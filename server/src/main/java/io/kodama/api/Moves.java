@@ -1,8 +1,8 @@
 package io.kodama.api;
 
 import io.kodama.message.RoomId;
-import io.kodama.store.ImportStore;
-import io.kodama.store.ImportStore.State;
+import io.kodama.store.postgres.ImportStore;
+import io.kodama.store.postgres.ImportStore.State;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -11,7 +11,7 @@ import io.kodama.auth.passkey.Passkeys.Newcomer;
 import io.kodama.message.DeviceId;
 import io.kodama.message.RoomId;
 import io.kodama.store.Admission;
-import io.kodama.store.UserStore;
+import io.kodama.store.postgres.UserStore;
 import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -8,9 +8,9 @@ import io.kodama.auth.ResetCodes;
 import io.kodama.auth.TeamRules;
 import io.kodama.auth.Webhooks;
 import io.kodama.programs.Programs;
-import io.kodama.store.AuditStore;
-import io.kodama.store.LetterStore;
-import io.kodama.store.ListenerStore;
+import io.kodama.store.postgres.AuditStore;
+import io.kodama.store.postgres.LetterStore;
+import io.kodama.store.postgres.ListenerStore;
 import java.util.Optional;
 
 /**

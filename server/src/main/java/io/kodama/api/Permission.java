@@ -1,6 +1,6 @@
 package io.kodama.api;
 
-import io.kodama.store.TokenStore.Right;
+import io.kodama.store.postgres.TokenStore.Right;
 import java.util.Set;
 
 /**

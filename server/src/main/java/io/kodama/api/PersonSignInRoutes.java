@@ -8,9 +8,9 @@ import io.kodama.api.SignInRoutes.SignIns;
 import io.kodama.auth.Accounts;
 import io.kodama.auth.CredentialRegistry;
 import io.kodama.message.UserId;
-import io.kodama.store.AuditStore;
-import io.kodama.store.AuditStore.Action;
 import io.kodama.store.Credential;
+import io.kodama.store.postgres.AuditStore;
+import io.kodama.store.postgres.AuditStore.Action;
 import java.time.InstantSource;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.kodama.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.message.Message;
-import io.kodama.store.FileFigureStore.Held;
+import io.kodama.store.postgres.FileFigureStore.Held;
 import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

@@ -4,11 +4,11 @@ import static io.kodama.api.Permission.ADMIN_MANAGE;
 
 import io.kodama.api.Problem.Code;
 import io.kodama.message.UserId;
-import io.kodama.store.ExternalIdStore.Kind;
 import io.kodama.store.Provisioning;
 import io.kodama.store.Provisioning.Request;
-import io.kodama.store.UserStore;
-import io.kodama.store.UserStore.User;
+import io.kodama.store.postgres.ExternalIdStore.Kind;
+import io.kodama.store.postgres.UserStore;
+import io.kodama.store.postgres.UserStore.User;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;

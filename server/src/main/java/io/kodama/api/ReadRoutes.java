@@ -5,11 +5,11 @@ import static io.kodama.api.Permission.WRITE;
 import io.kodama.delivery.RoomSignal;
 import io.kodama.delivery.StateChange.Topic;
 import io.kodama.message.RoomId;
-import io.kodama.store.MemberStateStore;
 import io.kodama.store.RoomStore;
 import io.kodama.store.RoomStore.Membership;
 import io.kodama.store.RoomStore.MovedMark;
 import io.kodama.store.RoomStore.ReadMark;
+import io.kodama.store.postgres.MemberStateStore;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -15,7 +15,7 @@ import io.kodama.message.DeviceId;
 import io.kodama.message.RoomId;
 import io.kodama.store.Actor;
 import io.kodama.store.Admission;
-import io.kodama.store.UserStore;
+import io.kodama.store.postgres.UserStore;
 import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -8,7 +8,7 @@ import io.kodama.roster.Encoding;
 import io.kodama.roster.Roster;
 import io.kodama.roster.Roster.Entry;
 import io.kodama.roster.Roster.Result;
-import io.kodama.store.PeopleStore.Known;
+import io.kodama.store.postgres.PeopleStore.Known;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -7,7 +7,7 @@ import io.kodama.api.Problem.Code;
 import io.kodama.delivery.StateChange.Topic;
 import io.kodama.message.MessageId;
 import io.kodama.store.ChangeStore;
-import io.kodama.store.SavedStore;
+import io.kodama.store.postgres.SavedStore;
 import java.util.List;
 
 /** Messages that the caller keeps for later. */

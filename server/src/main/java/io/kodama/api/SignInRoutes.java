@@ -9,7 +9,7 @@ import io.kodama.auth.CredentialRegistry;
 import io.kodama.message.DeviceId;
 import io.kodama.message.UserId;
 import io.kodama.store.Credential;
-import io.kodama.store.TokenStore.SignIn;
+import io.kodama.store.postgres.TokenStore.SignIn;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

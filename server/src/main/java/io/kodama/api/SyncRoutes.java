@@ -4,7 +4,7 @@ import static io.kodama.api.Permission.READ;
 import static io.kodama.api.Permission.WRITE;
 
 import io.kodama.message.RoomId;
-import io.kodama.store.CursorStore;
+import io.kodama.store.postgres.CursorStore;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -10,7 +10,7 @@ import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.store.ChangeRules;
 import io.kodama.store.RoomStore;
-import io.kodama.store.WebhookStore.Webhook;
+import io.kodama.store.postgres.WebhookStore.Webhook;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;

@@ -8,11 +8,10 @@ import io.kodama.files.FileVault;
 import io.kodama.imports.Fetcher;
 import io.kodama.message.RoomId;
 import io.kodama.runtime.ScratchFolder;
-import io.kodama.store.ExportRunStore;
-import io.kodama.store.ExportRunStore.ExportRun;
-import io.kodama.store.ImportStore.Run;
-import io.kodama.store.ImportStore.State;
-import io.kodama.store.postgres.PostgresExportRunStore;
+import io.kodama.store.postgres.ExportRunStore;
+import io.kodama.store.postgres.ExportRunStore.ExportRun;
+import io.kodama.store.postgres.ImportStore.Run;
+import io.kodama.store.postgres.ImportStore.State;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -52,7 +51,7 @@ final class PageMoves implements Moves {
     this.ids = ids;
     this.vault = vault;
     this.imports = new ImportQueue(stores.imports()::note, CLOCK, HEARTBEAT);
-    this.exports = new PostgresExportRunStore(stores.database());
+    this.exports = new ExportRunStore(stores.database());
     ScratchFolder.sweep(SCRATCH);
   }
 

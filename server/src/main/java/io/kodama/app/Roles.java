@@ -45,7 +45,7 @@ import io.kodama.retention.Expiry;
 import io.kodama.runtime.StartFailure;
 import io.kodama.runtime.Version;
 import io.kodama.store.Actor;
-import io.kodama.store.UserStore.NewAdmins;
+import io.kodama.store.postgres.UserStore.NewAdmins;
 import io.kodama.telemetry.Metrics;
 import io.kodama.worker.Worker;
 import java.time.Duration;

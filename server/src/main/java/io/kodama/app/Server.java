@@ -23,7 +23,7 @@ import io.kodama.operations.Samples;
 import io.kodama.runtime.BackgroundJob;
 import io.kodama.runtime.StartFailure;
 import io.kodama.runtime.Version;
-import io.kodama.store.UserStore.User;
+import io.kodama.store.postgres.UserStore.User;
 import io.kodama.telemetry.Metrics;
 import io.kodama.telemetry.Traces;
 import io.kodama.tls.AcmeCertificate;

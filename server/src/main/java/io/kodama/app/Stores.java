@@ -5,93 +5,58 @@ import io.kodama.config.DbConfig;
 import io.kodama.push.webpush.VapidKey;
 import io.kodama.runtime.Backoff;
 import io.kodama.runtime.StartFailure;
-import io.kodama.store.ArchiveStore;
-import io.kodama.store.AssistantStore;
-import io.kodama.store.AuditStore;
-import io.kodama.store.BotStore;
 import io.kodama.store.ChangeStore;
-import io.kodama.store.CredentialStore;
-import io.kodama.store.CursorStore;
-import io.kodama.store.DeviceStore;
-import io.kodama.store.EmojiStore;
-import io.kodama.store.ExportStore;
-import io.kodama.store.ExternalIdStore;
-import io.kodama.store.FileFigureStore;
-import io.kodama.store.FileStore;
-import io.kodama.store.Follower;
-import io.kodama.store.HoldStore;
-import io.kodama.store.IdentityStore;
-import io.kodama.store.ImportStore;
-import io.kodama.store.InviteStore;
-import io.kodama.store.LetterStore;
-import io.kodama.store.ListenerStore;
-import io.kodama.store.MemberStateStore;
-import io.kodama.store.MentionStore;
 import io.kodama.store.MessageStore;
-import io.kodama.store.NoticeStore;
-import io.kodama.store.PasskeyStore;
-import io.kodama.store.PeopleStore;
-import io.kodama.store.ProfileStore;
 import io.kodama.store.RemoteMessageStore;
 import io.kodama.store.RemoteMoves;
-import io.kodama.store.ResetStore;
 import io.kodama.store.RetentionStore;
-import io.kodama.store.RoomCareStore;
 import io.kodama.store.RoomStore;
-import io.kodama.store.SavedStore;
 import io.kodama.store.SearchStore;
-import io.kodama.store.SecondStepStore;
-import io.kodama.store.SettingsStore;
 import io.kodama.store.StoreUnavailableException;
-import io.kodama.store.ThreadStore;
-import io.kodama.store.TokenStore;
-import io.kodama.store.UploadStore;
-import io.kodama.store.UserStore;
-import io.kodama.store.WebhookStore;
+import io.kodama.store.postgres.ArchiveStore;
+import io.kodama.store.postgres.AssistantStore;
+import io.kodama.store.postgres.AuditStore;
+import io.kodama.store.postgres.BotStore;
+import io.kodama.store.postgres.CredentialStore;
+import io.kodama.store.postgres.CursorStore;
+import io.kodama.store.postgres.DeviceStore;
+import io.kodama.store.postgres.EmojiStore;
+import io.kodama.store.postgres.ExportStore;
+import io.kodama.store.postgres.ExternalIdStore;
+import io.kodama.store.postgres.FileFigureStore;
+import io.kodama.store.postgres.FileStore;
+import io.kodama.store.postgres.Follower;
+import io.kodama.store.postgres.HoldStore;
+import io.kodama.store.postgres.IdentityStore;
+import io.kodama.store.postgres.ImportStore;
+import io.kodama.store.postgres.InviteStore;
+import io.kodama.store.postgres.LetterStore;
+import io.kodama.store.postgres.ListenerStore;
+import io.kodama.store.postgres.MemberStateStore;
+import io.kodama.store.postgres.MentionStore;
 import io.kodama.store.postgres.NewerSchemaException;
+import io.kodama.store.postgres.NoticeStore;
 import io.kodama.store.postgres.OutdatedSchemaException;
-import io.kodama.store.postgres.PostgresArchiveStore;
-import io.kodama.store.postgres.PostgresAssistantStore;
-import io.kodama.store.postgres.PostgresAuditStore;
-import io.kodama.store.postgres.PostgresBotStore;
+import io.kodama.store.postgres.PasskeyStore;
+import io.kodama.store.postgres.PeopleStore;
 import io.kodama.store.postgres.PostgresChangeStore;
-import io.kodama.store.postgres.PostgresCredentialStore;
-import io.kodama.store.postgres.PostgresCursorStore;
 import io.kodama.store.postgres.PostgresDatabase;
-import io.kodama.store.postgres.PostgresDeviceStore;
-import io.kodama.store.postgres.PostgresEmojiStore;
-import io.kodama.store.postgres.PostgresExportStore;
-import io.kodama.store.postgres.PostgresExternalIdStore;
-import io.kodama.store.postgres.PostgresFileFigureStore;
-import io.kodama.store.postgres.PostgresFileStore;
-import io.kodama.store.postgres.PostgresFollower;
-import io.kodama.store.postgres.PostgresHoldStore;
-import io.kodama.store.postgres.PostgresIdentityStore;
-import io.kodama.store.postgres.PostgresImportStore;
-import io.kodama.store.postgres.PostgresInviteStore;
-import io.kodama.store.postgres.PostgresLetterStore;
-import io.kodama.store.postgres.PostgresListenerStore;
-import io.kodama.store.postgres.PostgresMemberStateStore;
-import io.kodama.store.postgres.PostgresMentionStore;
 import io.kodama.store.postgres.PostgresMessageStore;
-import io.kodama.store.postgres.PostgresNoticeStore;
-import io.kodama.store.postgres.PostgresPasskeyStore;
-import io.kodama.store.postgres.PostgresPeopleStore;
-import io.kodama.store.postgres.PostgresProfileStore;
 import io.kodama.store.postgres.PostgresRemoteMoves;
-import io.kodama.store.postgres.PostgresResetStore;
 import io.kodama.store.postgres.PostgresRetentionStore;
-import io.kodama.store.postgres.PostgresRoomCareStore;
 import io.kodama.store.postgres.PostgresRoomStore;
-import io.kodama.store.postgres.PostgresSavedStore;
 import io.kodama.store.postgres.PostgresSearchStore;
-import io.kodama.store.postgres.PostgresSecondStepStore;
-import io.kodama.store.postgres.PostgresSettingsStore;
-import io.kodama.store.postgres.PostgresThreadStore;
-import io.kodama.store.postgres.PostgresTokenStore;
-import io.kodama.store.postgres.PostgresUploadStore;
-import io.kodama.store.postgres.PostgresUserStore;
-import io.kodama.store.postgres.PostgresWebhookStore;
+import io.kodama.store.postgres.ProfileStore;
+import io.kodama.store.postgres.ResetStore;
+import io.kodama.store.postgres.RoomCareStore;
+import io.kodama.store.postgres.SavedStore;
+import io.kodama.store.postgres.SecondStepStore;
+import io.kodama.store.postgres.SettingsStore;
+import io.kodama.store.postgres.ThreadStore;
+import io.kodama.store.postgres.TokenStore;
+import io.kodama.store.postgres.UploadStore;
+import io.kodama.store.postgres.UserStore;
+import io.kodama.store.postgres.WebhookStore;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -186,45 +151,45 @@ public record Stores(
     }
     return new Stores(
         database,
-        new PostgresUserStore(database),
-        new PostgresProfileStore(database),
+        new UserStore(database),
+        new ProfileStore(database),
         new PostgresRoomStore(database),
-        new PostgresRoomCareStore(database),
+        new RoomCareStore(database),
         new PostgresMessageStore(database, ids),
         new PostgresChangeStore(database),
-        new PostgresCursorStore(database),
-        new PostgresSavedStore(database),
-        new PostgresMentionStore(database),
-        new PostgresMemberStateStore(database),
-        new PostgresThreadStore(database),
-        new PostgresFileStore(database),
-        new PostgresFileFigureStore(database),
-        new PostgresUploadStore(database),
-        new PostgresTokenStore(database),
-        new PostgresDeviceStore(database),
-        new PostgresNoticeStore(database),
-        new PostgresFollower(database, Follower.Purpose.PUSH),
-        new PostgresSettingsStore(database),
-        new PostgresInviteStore(database),
-        new PostgresPeopleStore(database),
-        new PostgresResetStore(database),
-        new PostgresCredentialStore(database),
-        new PostgresLetterStore(database),
-        new PostgresAuditStore(database),
-        new PostgresSecondStepStore(database),
-        new PostgresPasskeyStore(database),
-        new PostgresIdentityStore(database),
+        new CursorStore(database),
+        new SavedStore(database),
+        new MentionStore(database),
+        new MemberStateStore(database),
+        new ThreadStore(database),
+        new FileStore(database),
+        new FileFigureStore(database),
+        new UploadStore(database),
+        new TokenStore(database),
+        new DeviceStore(database),
+        new NoticeStore(database),
+        new Follower(database, Follower.Purpose.PUSH),
+        new SettingsStore(database),
+        new InviteStore(database),
+        new PeopleStore(database),
+        new ResetStore(database),
+        new CredentialStore(database),
+        new LetterStore(database),
+        new AuditStore(database),
+        new SecondStepStore(database),
+        new PasskeyStore(database),
+        new IdentityStore(database),
         new PostgresRetentionStore(database),
-        new PostgresHoldStore(database),
-        new PostgresArchiveStore(database),
-        new PostgresEmojiStore(database),
-        new PostgresExternalIdStore(database),
-        new PostgresImportStore(database),
-        new PostgresWebhookStore(database),
-        new PostgresBotStore(database),
-        new PostgresListenerStore(database),
-        new PostgresExportStore(database),
-        new PostgresAssistantStore(database),
+        new HoldStore(database),
+        new ArchiveStore(database),
+        new EmojiStore(database),
+        new ExternalIdStore(database),
+        new ImportStore(database),
+        new WebhookStore(database),
+        new BotStore(database),
+        new ListenerStore(database),
+        new ExportStore(database),
+        new AssistantStore(database),
         new PostgresSearchStore(database));
   }
 

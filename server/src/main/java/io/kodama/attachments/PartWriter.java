@@ -2,8 +2,8 @@ package io.kodama.attachments;
 
 import io.kodama.files.FileVault;
 import io.kodama.files.UploadParts;
-import io.kodama.store.UploadStore;
-import io.kodama.store.UploadStore.Upload;
+import io.kodama.store.postgres.UploadStore;
+import io.kodama.store.postgres.UploadStore.Upload;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

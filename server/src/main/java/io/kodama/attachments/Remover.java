@@ -3,7 +3,7 @@ package io.kodama.attachments;
 import io.kodama.files.FileVault;
 import io.kodama.message.FileId;
 import io.kodama.runtime.PeriodicTask;
-import io.kodama.store.FileStore;
+import io.kodama.store.postgres.FileStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -2,8 +2,8 @@ package io.kodama.attachments;
 
 import io.kodama.config.TeamConfig;
 import io.kodama.runtime.PeriodicTask;
-import io.kodama.store.FileFigureStore;
-import io.kodama.store.FileFigureStore.Figures;
+import io.kodama.store.postgres.FileFigureStore;
+import io.kodama.store.postgres.FileFigureStore.Figures;
 import io.kodama.telemetry.Metrics;
 import java.time.Duration;
 import java.util.function.Supplier;

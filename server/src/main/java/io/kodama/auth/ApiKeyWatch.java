@@ -1,7 +1,7 @@
 package io.kodama.auth;
 
 import io.kodama.runtime.PeriodicTask;
-import io.kodama.store.TokenStore;
+import io.kodama.store.postgres.TokenStore;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;

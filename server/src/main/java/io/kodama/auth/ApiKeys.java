@@ -1,8 +1,8 @@
 package io.kodama.auth;
 
 import io.kodama.store.TokenHash;
-import io.kodama.store.TokenStore;
-import io.kodama.store.TokenStore.Right;
+import io.kodama.store.postgres.TokenStore;
+import io.kodama.store.postgres.TokenStore.Right;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;

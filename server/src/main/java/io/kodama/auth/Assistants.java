@@ -2,9 +2,9 @@ package io.kodama.auth;
 
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
-import io.kodama.store.AssistantStore;
-import io.kodama.store.AssistantStore.Assistant;
 import io.kodama.store.Credential;
+import io.kodama.store.postgres.AssistantStore;
+import io.kodama.store.postgres.AssistantStore.Assistant;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,10 +1,10 @@
 package io.kodama.auth;
 
-import io.kodama.store.CredentialStore;
-import io.kodama.store.ResetStore;
-import io.kodama.store.SecondStepStore;
-import io.kodama.store.TokenStore;
-import io.kodama.store.UserStore;
+import io.kodama.store.postgres.CredentialStore;
+import io.kodama.store.postgres.ResetStore;
+import io.kodama.store.postgres.SecondStepStore;
+import io.kodama.store.postgres.TokenStore;
+import io.kodama.store.postgres.UserStore;
 
 /** What is known of accounts. */
 public record AuthStores(

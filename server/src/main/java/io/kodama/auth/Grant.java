@@ -1,7 +1,7 @@
 package io.kodama.auth;
 
 import io.kodama.message.DeviceId;
-import io.kodama.store.UserStore.User;
+import io.kodama.store.postgres.UserStore.User;
 import java.time.Duration;
 
 /**

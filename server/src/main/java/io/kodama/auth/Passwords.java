@@ -2,8 +2,8 @@ package io.kodama.auth;
 
 import io.kodama.auth.PasswordHasher.Verdict;
 import io.kodama.message.Normalization;
-import io.kodama.store.UserStore;
-import io.kodama.store.UserStore.Credentials;
+import io.kodama.store.postgres.UserStore;
+import io.kodama.store.postgres.UserStore.Credentials;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.kodama.auth;
 
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
-import io.kodama.store.ResetStore;
+import io.kodama.store.postgres.ResetStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -6,7 +6,7 @@ import io.kodama.config.TeamConfig.Circle;
 import io.kodama.config.TeamConfig.Registration;
 import io.kodama.store.Actor;
 import io.kodama.store.Admission;
-import io.kodama.store.SettingsStore;
+import io.kodama.store.postgres.SettingsStore;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -5,7 +5,7 @@ import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.kodama.message.UserId;
 import io.kodama.store.TokenHash;
-import io.kodama.store.TokenStore;
+import io.kodama.store.postgres.TokenStore;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;

@@ -11,7 +11,7 @@ import io.kodama.runtime.CarrierThreads;
 import io.kodama.runtime.StartFailure;
 import io.kodama.runtime.SystemdService;
 import io.kodama.runtime.Version;
-import io.kodama.store.UserStore.User;
+import io.kodama.store.postgres.UserStore.User;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

@@ -2,10 +2,10 @@ package io.kodama.exports;
 
 import io.kodama.exports.Exporter.Scope;
 import io.kodama.message.UserId;
-import io.kodama.store.BotStore.Bot;
-import io.kodama.store.ExportStore.Account;
 import io.kodama.store.Profile;
-import io.kodama.store.ProfileStore;
+import io.kodama.store.postgres.BotStore.Bot;
+import io.kodama.store.postgres.ExportStore.Account;
+import io.kodama.store.postgres.ProfileStore;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.DayOfWeek;

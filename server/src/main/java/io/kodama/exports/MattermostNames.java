@@ -1,7 +1,7 @@
 package io.kodama.exports;
 
 import io.kodama.slack.EmojiNames;
-import io.kodama.store.ExportStore.Account;
+import io.kodama.store.postgres.ExportStore.Account;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.kodama.exports;
 
 import io.kodama.exports.Exporter.Scope;
 import io.kodama.message.UserId;
-import io.kodama.store.ExportStore;
-import io.kodama.store.ExportStore.Account;
+import io.kodama.store.postgres.ExportStore;
+import io.kodama.store.postgres.ExportStore.Account;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

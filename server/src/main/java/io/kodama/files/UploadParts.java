@@ -9,7 +9,7 @@ import java.time.Instant;
 /**
  * Where the bytes of a file lie while it arrives: in parts of any size, each written once, and read
  * by any server. Which parts make up the file, and in what order, is in the store; see {@link
- * io.kodama.store.UploadStore}. Any thread; blocks.
+ * io.kodama.store.postgres.UploadStore}. Any thread; blocks.
  */
 public interface UploadParts {
 

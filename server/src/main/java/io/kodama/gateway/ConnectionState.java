@@ -5,7 +5,7 @@ import io.kodama.message.DeviceId;
 import io.kodama.message.UserId;
 import io.kodama.presence.Presence.Session;
 import io.kodama.store.Credential;
-import io.kodama.store.TokenStore.Right;
+import io.kodama.store.postgres.TokenStore.Right;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,8 +8,8 @@ import io.kodama.presence.Presence;
 import io.kodama.receipts.DeliveryReceipts;
 import io.kodama.store.ChangeStore;
 import io.kodama.store.MessageStore;
-import io.kodama.store.ProfileStore;
 import io.kodama.store.RoomStore;
+import io.kodama.store.postgres.ProfileStore;
 
 /** What the gateway reaches the rest of the system through. */
 public record GatewayPorts(

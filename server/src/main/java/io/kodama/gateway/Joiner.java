@@ -18,7 +18,7 @@ import io.kodama.protocol.ServerFrames.Subject;
 import io.kodama.runtime.Combiner;
 import io.kodama.store.RoomHead;
 import io.kodama.store.RoomStore.RoomPosition;
-import io.kodama.store.TokenStore.Right;
+import io.kodama.store.postgres.TokenStore.Right;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

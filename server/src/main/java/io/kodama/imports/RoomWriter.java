@@ -14,7 +14,7 @@ import io.kodama.message.Placement;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.store.AppendOutcome;
-import io.kodama.store.ImportStore.References;
+import io.kodama.store.postgres.ImportStore.References;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.kodama.imports;
 
 import io.kodama.auth.AccountRules;
-import io.kodama.store.BotStore;
-import io.kodama.store.ProfileStore;
+import io.kodama.store.postgres.BotStore;
+import io.kodama.store.postgres.ProfileStore;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

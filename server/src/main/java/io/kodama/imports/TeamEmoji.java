@@ -8,7 +8,7 @@ import io.kodama.imports.Source.LeftOut;
 import io.kodama.imports.SourceMessage.SourceFile;
 import io.kodama.message.EmojiName;
 import io.kodama.message.UserId;
-import io.kodama.store.EmojiStore;
+import io.kodama.store.postgres.EmojiStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.kodama.imports;
 
 import io.kodama.auth.AccountRules;
-import io.kodama.store.ImportStore;
+import io.kodama.store.postgres.ImportStore;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

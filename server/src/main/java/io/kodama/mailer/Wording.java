@@ -1,8 +1,8 @@
 package io.kodama.mailer;
 
 import io.kodama.mail.Letter;
-import io.kodama.store.InviteStore.Addressee;
-import io.kodama.store.LetterStore.Receiver;
+import io.kodama.store.postgres.InviteStore.Addressee;
+import io.kodama.store.postgres.LetterStore.Receiver;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;

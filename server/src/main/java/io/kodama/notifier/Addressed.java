@@ -2,8 +2,8 @@ package io.kodama.notifier;
 
 import io.kodama.message.Message;
 import io.kodama.message.UserId;
-import io.kodama.store.NoticeStore;
-import io.kodama.store.NoticeStore.Member;
+import io.kodama.store.postgres.NoticeStore;
+import io.kodama.store.postgres.NoticeStore.Member;
 import java.util.Collection;
 
 /** Whom messages are for in particular: who is named in them, and who follows their thread. */

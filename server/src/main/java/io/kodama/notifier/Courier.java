@@ -3,7 +3,7 @@ package io.kodama.notifier;
 import io.kodama.push.Notification;
 import io.kodama.push.PushOutcome;
 import io.kodama.push.PushService;
-import io.kodama.store.DeviceStore.Subscription;
+import io.kodama.store.postgres.DeviceStore.Subscription;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

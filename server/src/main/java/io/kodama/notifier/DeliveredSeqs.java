@@ -3,7 +3,7 @@ package io.kodama.notifier;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.receipts.DeliveryReceipts;
-import io.kodama.store.NoticeStore.Member;
+import io.kodama.store.postgres.NoticeStore.Member;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

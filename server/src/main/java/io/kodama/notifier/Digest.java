@@ -2,7 +2,7 @@ package io.kodama.notifier;
 
 import io.kodama.message.Message;
 import io.kodama.message.UserId;
-import io.kodama.store.NoticeStore.Member;
+import io.kodama.store.postgres.NoticeStore.Member;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

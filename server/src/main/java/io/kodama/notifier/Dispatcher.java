@@ -4,9 +4,9 @@ import static java.util.stream.Collectors.groupingBy;
 
 import io.kodama.message.PushKind;
 import io.kodama.push.NoticeQueue;
-import io.kodama.store.NoticeStore;
-import io.kodama.store.NoticeStore.Due;
-import io.kodama.store.NoticeStore.Settled;
+import io.kodama.store.postgres.NoticeStore;
+import io.kodama.store.postgres.NoticeStore.Due;
+import io.kodama.store.postgres.NoticeStore.Settled;
 import io.kodama.telemetry.Metrics;
 import io.kodama.telemetry.Metrics.PushHop;
 import java.time.Duration;

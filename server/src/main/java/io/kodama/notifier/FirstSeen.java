@@ -1,7 +1,7 @@
 package io.kodama.notifier;
 
 import io.kodama.message.RoomId;
-import io.kodama.store.Follower.Behind;
+import io.kodama.store.postgres.Follower.Behind;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.kodama.notifier;
 
 import io.kodama.message.Message;
 import io.kodama.message.UserId;
-import io.kodama.store.NoticeStore;
-import io.kodama.store.NoticeStore.Discussion;
+import io.kodama.store.postgres.NoticeStore;
+import io.kodama.store.postgres.NoticeStore.Discussion;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;

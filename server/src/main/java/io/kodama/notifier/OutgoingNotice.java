@@ -5,7 +5,7 @@ import io.kodama.message.Message;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.push.Notification;
-import io.kodama.store.NoticeStore.Case;
+import io.kodama.store.postgres.NoticeStore.Case;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -2,10 +2,10 @@ package io.kodama.notifier;
 
 import io.kodama.message.PushKind;
 import io.kodama.push.PushOutcome;
-import io.kodama.store.DeviceStore;
-import io.kodama.store.NoticeStore.Case;
-import io.kodama.store.NoticeStore.Due;
-import io.kodama.store.NoticeStore.Settled;
+import io.kodama.store.postgres.DeviceStore;
+import io.kodama.store.postgres.NoticeStore.Case;
+import io.kodama.store.postgres.NoticeStore.Due;
+import io.kodama.store.postgres.NoticeStore.Settled;
 import io.kodama.telemetry.Metrics;
 import io.kodama.telemetry.Metrics.PushHop;
 import java.time.Duration;

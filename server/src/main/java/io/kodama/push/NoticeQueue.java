@@ -1,7 +1,7 @@
 package io.kodama.push;
 
 import io.kodama.message.PushKind;
-import io.kodama.store.NoticeStore.Due;
+import io.kodama.store.postgres.NoticeStore.Due;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.kodama.push;
 
 import io.kodama.message.PushKind;
-import io.kodama.store.DeviceStore.Subscription;
+import io.kodama.store.postgres.DeviceStore.Subscription;
 
 /** Somebody who shows notifications on devices. Any number of threads; blocks. */
 public interface PushService extends AutoCloseable {

@@ -1,7 +1,7 @@
 package io.kodama.store;
 
 import io.kodama.message.RoomId;
-import io.kodama.store.UserStore.User;
+import io.kodama.store.postgres.UserStore.User;
 import java.util.List;
 
 /** By what right somebody makes an account. */

@@ -1,7 +1,7 @@
 package io.kodama.store;
 
-import io.kodama.store.UserStore.NewUser;
-import io.kodama.store.UserStore.User;
+import io.kodama.store.postgres.UserStore.NewUser;
+import io.kodama.store.postgres.UserStore.User;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

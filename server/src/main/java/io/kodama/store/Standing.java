@@ -1,7 +1,7 @@
 package io.kodama.store;
 
 import io.kodama.message.UserId;
-import io.kodama.store.TokenStore.Right;
+import io.kodama.store.postgres.TokenStore.Right;
 import java.time.Instant;
 import java.util.Set;
 

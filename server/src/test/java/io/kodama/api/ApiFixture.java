@@ -72,51 +72,49 @@ import io.kodama.push.http.Reach;
 import io.kodama.search.lucene.LuceneShelf;
 import io.kodama.store.Actor;
 import io.kodama.store.Credential;
-import io.kodama.store.FileFigureStore;
-import io.kodama.store.FileStore;
 import io.kodama.store.RoomStore.NewRoom;
 import io.kodama.store.SearchStore;
-import io.kodama.store.TokenStore.Right;
-import io.kodama.store.UserStore.NewUser;
-import io.kodama.store.UserStore.User;
-import io.kodama.store.postgres.PostgresArchiveStore;
-import io.kodama.store.postgres.PostgresAssistantStore;
-import io.kodama.store.postgres.PostgresAuditStore;
-import io.kodama.store.postgres.PostgresBotStore;
+import io.kodama.store.postgres.ArchiveStore;
+import io.kodama.store.postgres.AssistantStore;
+import io.kodama.store.postgres.AuditStore;
+import io.kodama.store.postgres.BotStore;
+import io.kodama.store.postgres.CredentialStore;
+import io.kodama.store.postgres.CursorStore;
+import io.kodama.store.postgres.DeviceStore;
+import io.kodama.store.postgres.EmojiStore;
+import io.kodama.store.postgres.ExternalIdStore;
+import io.kodama.store.postgres.FileFigureStore;
+import io.kodama.store.postgres.FileStore;
+import io.kodama.store.postgres.HoldStore;
+import io.kodama.store.postgres.IdentityStore;
+import io.kodama.store.postgres.InviteStore;
+import io.kodama.store.postgres.LetterStore;
+import io.kodama.store.postgres.ListenerStore;
+import io.kodama.store.postgres.MemberStateStore;
+import io.kodama.store.postgres.MentionStore;
+import io.kodama.store.postgres.PasskeyStore;
+import io.kodama.store.postgres.PeopleStore;
 import io.kodama.store.postgres.PostgresChangeStore;
-import io.kodama.store.postgres.PostgresCredentialStore;
-import io.kodama.store.postgres.PostgresCursorStore;
 import io.kodama.store.postgres.PostgresDatabase;
-import io.kodama.store.postgres.PostgresDeviceStore;
-import io.kodama.store.postgres.PostgresEmojiStore;
-import io.kodama.store.postgres.PostgresExternalIdStore;
-import io.kodama.store.postgres.PostgresFileFigureStore;
-import io.kodama.store.postgres.PostgresFileStore;
-import io.kodama.store.postgres.PostgresHoldStore;
-import io.kodama.store.postgres.PostgresIdentityStore;
-import io.kodama.store.postgres.PostgresInviteStore;
-import io.kodama.store.postgres.PostgresLetterStore;
-import io.kodama.store.postgres.PostgresListenerStore;
-import io.kodama.store.postgres.PostgresMemberStateStore;
-import io.kodama.store.postgres.PostgresMentionStore;
 import io.kodama.store.postgres.PostgresMessageStore;
-import io.kodama.store.postgres.PostgresPasskeyStore;
-import io.kodama.store.postgres.PostgresPeopleStore;
-import io.kodama.store.postgres.PostgresProfileStore;
-import io.kodama.store.postgres.PostgresResetStore;
 import io.kodama.store.postgres.PostgresRetentionStore;
-import io.kodama.store.postgres.PostgresRoomCareStore;
 import io.kodama.store.postgres.PostgresRoomStore;
-import io.kodama.store.postgres.PostgresSavedStore;
 import io.kodama.store.postgres.PostgresSearchStore;
-import io.kodama.store.postgres.PostgresSecondStepStore;
-import io.kodama.store.postgres.PostgresSettingsStore;
-import io.kodama.store.postgres.PostgresThreadStore;
-import io.kodama.store.postgres.PostgresTokenStore;
-import io.kodama.store.postgres.PostgresUploadStore;
-import io.kodama.store.postgres.PostgresUserStore;
-import io.kodama.store.postgres.PostgresWebhookStore;
+import io.kodama.store.postgres.ProfileStore;
+import io.kodama.store.postgres.ResetStore;
+import io.kodama.store.postgres.RoomCareStore;
+import io.kodama.store.postgres.SavedStore;
+import io.kodama.store.postgres.SecondStepStore;
+import io.kodama.store.postgres.SettingsStore;
 import io.kodama.store.postgres.TestPostgres;
+import io.kodama.store.postgres.ThreadStore;
+import io.kodama.store.postgres.TokenStore;
+import io.kodama.store.postgres.TokenStore.Right;
+import io.kodama.store.postgres.UploadStore;
+import io.kodama.store.postgres.UserStore;
+import io.kodama.store.postgres.UserStore.NewUser;
+import io.kodama.store.postgres.UserStore.User;
+import io.kodama.store.postgres.WebhookStore;
 import io.kodama.telemetry.Metrics;
 import io.kodama.worker.Worker;
 import io.vertx.core.Vertx;
@@ -181,7 +179,7 @@ final class ApiFixture {
   private final ExecutorService virtualThreads = Executors.newVirtualThreadPerTaskExecutor();
   final PostgresDatabase database = TestPostgres.migrated();
   private final IdGenerator ids = new IdGenerator(NodeNumber.fixed(1), CLOCK);
-  private final PostgresTokenStore tokenStore = new PostgresTokenStore(database);
+  private final TokenStore tokenStore = new TokenStore(database);
   private final MemoryDelivery delivery = new MemoryDelivery("test");
   private final MemoryIngestLog ingest =
       new MemoryIngestLog(new IngestConfig(4, 20_000, 1 << 24, 500, 1 << 18, TIMEOUT), metrics);
@@ -193,11 +191,11 @@ final class ApiFixture {
   private final Programs programs = TestPrograms.withTimeout(TIMEOUT, LOOPBACK);
   private volatile @Nullable Instant twoFactorTime;
 
-  final PostgresUserStore users = new PostgresUserStore(database);
+  final UserStore users = new UserStore(database);
   final PostgresRoomStore rooms = new PostgresRoomStore(database);
   final PostgresMessageStore messages = new PostgresMessageStore(database, ids);
   final Revocations revocations = new Revocations(Duration.ofHours(1), CLOCK);
-  private final Bots bots = new Bots(new PostgresBotStore(database), ids, CLOCK);
+  private final Bots bots = new Bots(new BotStore(database), ids, CLOCK);
   final AccessTokens tokens =
       new AccessTokens(SigningKeys.ephemeral(), revocations, CLOCK).with(bots);
   final ApiKeys apiKeys = new ApiKeys(tokenStore, Optional.of(CONFIGURED_KEY), CLOCK);
@@ -249,9 +247,9 @@ final class ApiFixture {
         new AuthStores(
             users,
             tokenStore,
-            new PostgresResetStore(database),
-            new PostgresSecondStepStore(database),
-            new PostgresCredentialStore(database));
+            new ResetStore(database),
+            new SecondStepStore(database),
+            new CredentialStore(database));
     credentials = new CredentialRegistry(stores, tokens, config.accessTtl(), ids, CLOCK);
     secondSteps =
         new SecondSteps(
@@ -260,8 +258,7 @@ final class ApiFixture {
             config,
             ids,
             () -> Objects.requireNonNullElseGet(twoFactorTime, CLOCK::instant));
-    identities =
-        new Identities(new PostgresIdentityStore(database), stores, tokens, config, ids, CLOCK);
+    identities = new Identities(new IdentityStore(database), stores, tokens, config, ids, CLOCK);
     accounts = new Accounts(stores, tokens, TestPasswords.fastHasher(), config, ids, CLOCK);
     delivery.open(heard);
     Worker worker =
@@ -369,7 +366,7 @@ final class ApiFixture {
   }
 
   private TeamRules rules(TeamChoices fixed) {
-    return new TeamRules(new PostgresSettingsStore(database), fixed, CLOCK);
+    return new TeamRules(new SettingsStore(database), fixed, CLOCK);
   }
 
   private ApiClient serve(Api api) {
@@ -399,22 +396,22 @@ final class ApiFixture {
     return new Api(
         new ApiPorts(
             users,
-            new PostgresProfileStore(database),
+            new ProfileStore(database),
             rooms,
-            new PostgresRoomCareStore(database),
+            new RoomCareStore(database),
             messages,
             new PostgresChangeStore(database),
-            new PostgresCursorStore(database),
-            new PostgresSavedStore(database),
-            new PostgresMentionStore(database),
-            new PostgresMemberStateStore(database),
-            new PostgresThreadStore(database),
-            new PostgresDeviceStore(database),
+            new CursorStore(database),
+            new SavedStore(database),
+            new MentionStore(database),
+            new MemberStateStore(database),
+            new ThreadStore(database),
+            new DeviceStore(database),
             new PostgresRetentionStore(database),
-            new PostgresHoldStore(database),
-            new PostgresArchiveStore(database),
-            new PostgresEmojiStore(database),
-            new PostgresExternalIdStore(database),
+            new HoldStore(database),
+            new ArchiveStore(database),
+            new EmojiStore(database),
+            new ExternalIdStore(database),
             new Intake(
                 options.log,
                 new StoredDelay(
@@ -431,16 +428,16 @@ final class ApiFixture {
             new NoMoves(),
             new PeoplePorts(
                 rules,
-                new Invitations(new PostgresInviteStore(database), ids, CLOCK),
-                new People(new PostgresPeopleStore(database), revocations, CLOCK),
-                new ResetCodes(new PostgresResetStore(database), CLOCK),
-                new Webhooks(new PostgresWebhookStore(database), ids, CLOCK),
+                new Invitations(new InviteStore(database), ids, CLOCK),
+                new People(new PeopleStore(database), revocations, CLOCK),
+                new ResetCodes(new ResetStore(database), CLOCK),
+                new Webhooks(new WebhookStore(database), ids, CLOCK),
                 bots,
                 options.programs,
-                new Assistants(new PostgresAssistantStore(database), revocations, ids, CLOCK),
-                new PostgresListenerStore(database),
-                new PostgresAuditStore(database),
-                Optional.of(new PostgresLetterStore(database)))),
+                new Assistants(new AssistantStore(database), revocations, ids, CLOCK),
+                new ListenerStore(database),
+                new AuditStore(database),
+                Optional.of(new LetterStore(database)))),
         new ApiAuth(
             accounts,
             credentials,
@@ -449,8 +446,7 @@ final class ApiFixture {
             secondSteps,
             identities,
             new OpenIdProviders(options.providers, tokens.tickets(tokenStore), CLOCK),
-            new Passkeys(
-                new PostgresPasskeyStore(database), tokens.tickets(tokenStore), ids, CLOCK)),
+            new Passkeys(new PasskeyStore(database), tokens.tickets(tokenStore), ids, CLOCK)),
         options.settings,
         new Facts(samples),
         options.handlerThreads,
@@ -508,20 +504,20 @@ final class ApiFixture {
   }
 
   private FilePorts files(TeamRules rules, FileVault place) {
-    FileStore store = new PostgresFileStore(database);
+    FileStore store = new FileStore(database);
     FileLinks links = new FileLinks(FileLinks.newKey(), CLOCK);
-    FileFigureStore figures = new PostgresFileFigureStore(database);
+    FileFigureStore figures = new FileFigureStore(database);
     Quotas quotas = new Quotas(figures, rules::now, CLOCK);
     Receiver receiver = new Receiver(place, store, quotas, previews, ids, CLOCK);
     Uploads uploads =
-        new Uploads(place, parts, new PostgresUploadStore(database), store, receiver, ids, CLOCK);
+        new Uploads(place, parts, new UploadStore(database), store, receiver, ids, CLOCK);
     return new FilePorts(
         store, figures, links, Optional.of(new FilePorts.Kept(place, receiver, uploads)));
   }
 
   /** How many files somebody has here. */
   long filesSentBy(Person person) {
-    return new PostgresFileFigureStore(database).ofPerson(person.userId()).files();
+    return new FileFigureStore(database).ofPerson(person.userId()).files();
   }
 
   /** Every call that the API has. */
@@ -534,9 +530,9 @@ final class ApiFixture {
     Mailer mailer =
         new Mailer(
             new Mailer.Desk(
-                new PostgresLetterStore(database),
-                new ResetCodes(new PostgresResetStore(database), CLOCK),
-                new Invitations(new PostgresInviteStore(database), ids, CLOCK),
+                new LetterStore(database),
+                new ResetCodes(new ResetStore(database), CLOCK),
+                new Invitations(new InviteStore(database), ids, CLOCK),
                 rules(TeamChoices.NONE)),
             carrier,
             "https://chat.example",

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.kodama.LogLines;
 import io.kodama.auth.ApiKeys.Creation;
 import io.kodama.message.RoomId;
-import io.kodama.store.TokenStore.Right;
+import io.kodama.store.postgres.TokenStore.Right;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

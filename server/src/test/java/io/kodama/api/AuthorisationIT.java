@@ -12,7 +12,7 @@ import io.kodama.message.Draft;
 import io.kodama.message.Message;
 import io.kodama.message.Role;
 import io.kodama.message.RoomId;
-import io.kodama.store.TokenStore.Right;
+import io.kodama.store.postgres.TokenStore.Right;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumMap;

@@ -12,15 +12,13 @@ import io.kodama.auth.SigningKeys;
 import io.kodama.message.RoomId;
 import io.kodama.store.Actor;
 import io.kodama.store.Credential;
-import io.kodama.store.CredentialStore;
-import io.kodama.store.ResetStore;
 import io.kodama.store.RevokedCredentialException;
 import io.kodama.store.TokenHash;
-import io.kodama.store.TokenStore.Right;
-import io.kodama.store.postgres.PostgresAssistantStore;
-import io.kodama.store.postgres.PostgresCredentialStore;
-import io.kodama.store.postgres.PostgresResetStore;
-import io.kodama.store.postgres.PostgresTokenStore;
+import io.kodama.store.postgres.AssistantStore;
+import io.kodama.store.postgres.CredentialStore;
+import io.kodama.store.postgres.ResetStore;
+import io.kodama.store.postgres.TokenStore;
+import io.kodama.store.postgres.TokenStore.Right;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -270,7 +268,7 @@ class CredentialsIT {
   void shouldLimitABotsTokenFromRelease2ToItsRightsAfterAStart() {
     Person bot = api.newBot("read");
     try (Revocations started = new Revocations(Duration.ofHours(1), InstantSource.system())) {
-      started.start(new PostgresTokenStore(api.database), api.users);
+      started.start(new TokenStore(api.database), api.users);
       AccessTokens tokens =
           new AccessTokens(SigningKeys.ephemeral(), started, InstantSource.system());
 
@@ -293,8 +291,7 @@ class CredentialsIT {
     assertThat(mcpToken("unlimited", as(ann)).json().has("expires_at")).isFalse();
     assertAllWork();
     Assistants later =
-        new Assistants(
-            new PostgresAssistantStore(api.database), api.revocations, () -> 0, () -> latest);
+        new Assistants(new AssistantStore(api.database), api.revocations, () -> 0, () -> latest);
     assertThat(later.verify(limited.text("token"))).isEmpty();
     assertThat(later.list(ann.userId())).hasSize(1);
   }
@@ -364,8 +361,8 @@ class CredentialsIT {
         List.of(
             Credential.ofSession(ann.userId(), session),
             Credential.NONE.withOwner(new Credential.Holder(ann.userId(), 0, 7)));
-    CredentialStore credentials = new PostgresCredentialStore(api.database);
-    ResetStore resets = new PostgresResetStore(api.database);
+    CredentialStore credentials = new CredentialStore(api.database);
+    ResetStore resets = new ResetStore(api.database);
     Instant now = ApiFixture.now();
 
     revoke(ann, Revocation.SIGN_OUT_BY_ADMINISTRATOR);

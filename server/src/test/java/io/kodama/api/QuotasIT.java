@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.config.TeamChoices;
 import io.kodama.message.RoomId;
-import io.kodama.store.postgres.PostgresFileFigureStore;
+import io.kodama.store.postgres.FileFigureStore;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -118,7 +118,7 @@ class QuotasIT {
     RoomId large = api.group(ann);
     ann.post("/rooms/" + small + "/files?name=x", new byte[10]);
     ann.post("/rooms/" + large + "/files?name=x", new byte[50_000]);
-    new PostgresFileFigureStore(api.database).addUp();
+    new FileFigureStore(api.database).addUp();
 
     JsonNode first = api.admin().get("/admin/rooms?sort=largest&limit=1").json();
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.api.Moves.NoSpaceException;
-import io.kodama.store.ImportStore.Run;
-import io.kodama.store.ImportStore.State;
+import io.kodama.store.postgres.ImportStore.Run;
+import io.kodama.store.postgres.ImportStore.State;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

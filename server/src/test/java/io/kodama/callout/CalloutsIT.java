@@ -15,7 +15,7 @@ import io.kodama.config.Config;
 import io.kodama.message.Draft;
 import io.kodama.message.RoomId;
 import io.kodama.push.http.StandardWebhook;
-import io.kodama.store.ListenerStore;
+import io.kodama.store.postgres.ListenerStore;
 import io.kodama.store.postgres.PostgresMessageStore;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -16,22 +16,21 @@ import io.kodama.push.http.StandardWebhook;
 import io.kodama.store.Actor;
 import io.kodama.store.ChangeStore;
 import io.kodama.store.ChangeStore.Change;
-import io.kodama.store.ListenerStore;
-import io.kodama.store.ListenerStore.Added;
-import io.kodama.store.ListenerStore.Confirmed;
-import io.kodama.store.ListenerStore.Listener;
-import io.kodama.store.ListenerStore.Pause;
 import io.kodama.store.MessageStore;
 import io.kodama.store.RoomStore;
 import io.kodama.store.RoomStore.NewRoom;
-import io.kodama.store.UserStore.NewUser;
+import io.kodama.store.postgres.ListenerStore;
+import io.kodama.store.postgres.ListenerStore.Added;
+import io.kodama.store.postgres.ListenerStore.Confirmed;
+import io.kodama.store.postgres.ListenerStore.Listener;
+import io.kodama.store.postgres.ListenerStore.Pause;
 import io.kodama.store.postgres.PostgresChangeStore;
 import io.kodama.store.postgres.PostgresDatabase;
-import io.kodama.store.postgres.PostgresListenerStore;
 import io.kodama.store.postgres.PostgresMessageStore;
 import io.kodama.store.postgres.PostgresRoomStore;
-import io.kodama.store.postgres.PostgresUserStore;
 import io.kodama.store.postgres.TestPostgres;
+import io.kodama.store.postgres.UserStore;
+import io.kodama.store.postgres.UserStore.NewUser;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -56,7 +55,7 @@ class DeliveriesIT {
   @AutoClose private final PostgresDatabase database = TestPostgres.migrated();
   @AutoClose private final Receiver receiver = new Receiver();
 
-  private final ListenerStore listeners = new PostgresListenerStore(database);
+  private final ListenerStore listeners = new ListenerStore(database);
   private final RoomStore rooms = new PostgresRoomStore(database);
   private final MessageStore messages = new PostgresMessageStore(database, ids::incrementAndGet);
   private final ChangeStore changes = new PostgresChangeStore(database);
@@ -80,7 +79,7 @@ class DeliveriesIT {
 
   private UserId user() {
     UserId id = new UserId(ids.incrementAndGet());
-    new PostgresUserStore(database).createAll(List.of(new NewUser(id, "u" + id, "u", null, now)));
+    new UserStore(database).createAll(List.of(new NewUser(id, "u" + id, "u", null, now)));
     return id;
   }
 

@@ -10,7 +10,7 @@ import io.kodama.client.http.NewUser;
 import io.kodama.client.http.ProblemException;
 import io.kodama.client.http.Session;
 import io.kodama.runtime.StartFailure;
-import io.kodama.store.UserStore.User;
+import io.kodama.store.postgres.UserStore.User;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -8,7 +8,7 @@ import io.kodama.app.TestServers;
 import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.Room;
 import io.kodama.runtime.StartFailure;
-import io.kodama.store.UserStore.User;
+import io.kodama.store.postgres.UserStore.User;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

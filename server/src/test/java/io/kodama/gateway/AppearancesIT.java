@@ -8,12 +8,10 @@ import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.raw.RawConnection;
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
-import io.kodama.store.PeopleStore;
 import io.kodama.store.Profile.Status;
-import io.kodama.store.ProfileStore;
-import io.kodama.store.ProfileStore.Change;
-import io.kodama.store.postgres.PostgresPeopleStore;
-import io.kodama.store.postgres.PostgresProfileStore;
+import io.kodama.store.postgres.PeopleStore;
+import io.kodama.store.postgres.ProfileStore;
+import io.kodama.store.postgres.ProfileStore.Change;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +25,7 @@ class AppearancesIT {
 
   private static final Duration SOON = Duration.ofSeconds(60);
   private static final GatewayFixture FIXTURE = new GatewayFixture();
-  private static final ProfileStore PROFILES = new PostgresProfileStore(FIXTURE.database);
+  private static final ProfileStore PROFILES = new ProfileStore(FIXTURE.database);
 
   @AfterAll
   static void close() {
@@ -43,7 +41,7 @@ class AppearancesIT {
     PeopleStore.Change change =
         new PeopleStore.Change(
             Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(deactivated));
-    new PostgresPeopleStore(FIXTURE.database).change(user, change, Actor.OPERATOR, Instant.now());
+    new PeopleStore(FIXTURE.database).change(user, change, Actor.OPERATOR, Instant.now());
   }
 
   @Test

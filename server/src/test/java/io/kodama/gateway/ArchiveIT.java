@@ -12,7 +12,7 @@ import io.kodama.delivery.RoomChange;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
-import io.kodama.store.postgres.PostgresRoomCareStore;
+import io.kodama.store.postgres.RoomCareStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,8 +42,7 @@ class ArchiveIT {
   }
 
   private void archive(boolean archived) {
-    new PostgresRoomCareStore(fixture.database)
-        .archive(room, archived, Actor.OPERATOR, Instant.now());
+    new RoomCareStore(fixture.database).archive(room, archived, Actor.OPERATOR, Instant.now());
   }
 
   private void tell() {

@@ -29,18 +29,18 @@ import io.kodama.receipts.memory.MemoryReceipts;
 import io.kodama.store.RoomStore.Created;
 import io.kodama.store.RoomStore.NewRoom;
 import io.kodama.store.TokenHash;
-import io.kodama.store.TokenStore.NewSignIn;
-import io.kodama.store.UserStore.NewUser;
-import io.kodama.store.UserStore.User;
-import io.kodama.store.postgres.PostgresBotStore;
+import io.kodama.store.postgres.BotStore;
 import io.kodama.store.postgres.PostgresChangeStore;
 import io.kodama.store.postgres.PostgresDatabase;
 import io.kodama.store.postgres.PostgresMessageStore;
-import io.kodama.store.postgres.PostgresProfileStore;
 import io.kodama.store.postgres.PostgresRoomStore;
-import io.kodama.store.postgres.PostgresTokenStore;
-import io.kodama.store.postgres.PostgresUserStore;
+import io.kodama.store.postgres.ProfileStore;
 import io.kodama.store.postgres.TestPostgres;
+import io.kodama.store.postgres.TokenStore;
+import io.kodama.store.postgres.TokenStore.NewSignIn;
+import io.kodama.store.postgres.UserStore;
+import io.kodama.store.postgres.UserStore.NewUser;
+import io.kodama.store.postgres.UserStore.User;
 import io.kodama.telemetry.Metrics;
 import io.kodama.worker.Worker;
 import io.vertx.core.Vertx;
@@ -91,7 +91,7 @@ final class GatewayFixture implements AutoCloseable {
 
   final PostgresDatabase database;
   final AtomicLong ids;
-  final PostgresUserStore users;
+  final UserStore users;
   final PostgresRoomStore rooms;
   final UnsteadyRooms gatewaysRooms;
   final PostgresMessageStore messages;
@@ -100,7 +100,7 @@ final class GatewayFixture implements AutoCloseable {
   final MemoryLiveBus live = new MemoryLiveBus(1_000, 256 * 1024, System::nanoTime);
   final MemoryReceipts receipts = new MemoryReceipts(System::nanoTime);
   final Metrics metrics = new Metrics();
-  private final PostgresTokenStore signIns;
+  private final TokenStore signIns;
   final Revocations revocations = new Revocations(Duration.ofHours(1), InstantSource.system());
   final Bots bots;
   final AccessTokens tokens;
@@ -129,12 +129,12 @@ final class GatewayFixture implements AutoCloseable {
     ownsDatabase = parent == null;
     database = parent == null ? TestPostgres.migrated() : parent.database;
     ids = parent == null ? new AtomicLong(1_000) : parent.ids;
-    users = new PostgresUserStore(database);
+    users = new UserStore(database);
     rooms = new PostgresRoomStore(database);
     gatewaysRooms = new UnsteadyRooms(rooms);
     messages = new PostgresMessageStore(database, ids::incrementAndGet);
-    signIns = new PostgresTokenStore(database);
-    bots = new Bots(new PostgresBotStore(database), ids::incrementAndGet, InstantSource.system());
+    signIns = new TokenStore(database);
+    bots = new Bots(new BotStore(database), ids::incrementAndGet, InstantSource.system());
     tokens = tokens().with(bots);
     ingest =
         new MemoryIngestLog(new IngestConfig(4, 20_000, 1 << 24, 500, 1 << 18, TIMEOUT), metrics);
@@ -165,7 +165,7 @@ final class GatewayFixture implements AutoCloseable {
                 gatewaysRooms.store(),
                 messages,
                 new PostgresChangeStore(database),
-                new PostgresProfileStore(database)),
+                new ProfileStore(database)),
             tokens,
             config,
             LIVE,

@@ -3,8 +3,8 @@ package io.kodama.mailer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.mail.Letter;
-import io.kodama.store.InviteStore.Addressee;
-import io.kodama.store.LetterStore.Receiver;
+import io.kodama.store.postgres.InviteStore.Addressee;
+import io.kodama.store.postgres.LetterStore.Receiver;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;

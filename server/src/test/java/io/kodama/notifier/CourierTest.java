@@ -6,7 +6,7 @@ import io.kodama.message.PushKind;
 import io.kodama.notifier.Courier.Answer;
 import io.kodama.push.PushOutcome;
 import io.kodama.push.http.Samples;
-import io.kodama.store.DeviceStore.Subscription;
+import io.kodama.store.postgres.DeviceStore.Subscription;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;

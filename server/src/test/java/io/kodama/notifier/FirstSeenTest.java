@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.message.RoomId;
 import io.kodama.notifier.FirstSeen.Look;
-import io.kodama.store.Follower.Behind;
 import io.kodama.store.RoomHead;
+import io.kodama.store.postgres.Follower.Behind;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -21,22 +21,22 @@ import io.kodama.push.memory.MemoryNoticeQueue;
 import io.kodama.receipts.memory.MemoryReceipts;
 import io.kodama.store.ChangeStore.Change;
 import io.kodama.store.ChangeStore.Wanted;
-import io.kodama.store.DeviceStore.Payload;
-import io.kodama.store.DeviceStore.Subscription;
-import io.kodama.store.Follower.Purpose;
-import io.kodama.store.NoticeStore.Due;
 import io.kodama.store.RoomStore.NewRoom;
-import io.kodama.store.UserStore.NewUser;
-import io.kodama.store.UserStore.User;
+import io.kodama.store.postgres.DeviceStore;
+import io.kodama.store.postgres.DeviceStore.Payload;
+import io.kodama.store.postgres.DeviceStore.Subscription;
+import io.kodama.store.postgres.Follower;
+import io.kodama.store.postgres.Follower.Purpose;
+import io.kodama.store.postgres.NoticeStore;
+import io.kodama.store.postgres.NoticeStore.Due;
 import io.kodama.store.postgres.PostgresChangeStore;
 import io.kodama.store.postgres.PostgresDatabase;
-import io.kodama.store.postgres.PostgresDeviceStore;
-import io.kodama.store.postgres.PostgresFollower;
 import io.kodama.store.postgres.PostgresMessageStore;
-import io.kodama.store.postgres.PostgresNoticeStore;
 import io.kodama.store.postgres.PostgresRoomStore;
-import io.kodama.store.postgres.PostgresUserStore;
 import io.kodama.store.postgres.TestPostgres;
+import io.kodama.store.postgres.UserStore;
+import io.kodama.store.postgres.UserStore.NewUser;
+import io.kodama.store.postgres.UserStore.User;
 import io.kodama.telemetry.Metrics;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,10 +63,10 @@ final class NotifierFixture implements AutoCloseable {
 
   final PostgresDatabase database = TestPostgres.migrated();
   final AtomicLong ids = new AtomicLong(1_000);
-  final PostgresUserStore users = new PostgresUserStore(database);
+  final UserStore users = new UserStore(database);
   final PostgresRoomStore rooms = new PostgresRoomStore(database);
   final PostgresMessageStore messages = new PostgresMessageStore(database, ids::incrementAndGet);
-  final PostgresDeviceStore devices = new PostgresDeviceStore(database);
+  final DeviceStore devices = new DeviceStore(database);
   final MemoryReceipts receipts = new MemoryReceipts(System::nanoTime);
   final MemoryPresence presence =
       new MemoryPresence(
@@ -163,8 +163,8 @@ final class NotifierFixture implements AutoCloseable {
     Notifier started =
         new Notifier(
             new Notifier.Ports(
-                new PostgresFollower(database, Purpose.PUSH),
-                new PostgresNoticeStore(database),
+                new Follower(database, Purpose.PUSH),
+                new NoticeStore(database),
                 devices,
                 users,
                 receipts,
@@ -184,8 +184,8 @@ final class NotifierFixture implements AutoCloseable {
   /** Decides when told to, in place of a notifier that is stopped. */
   Decider decider() {
     return new Decider(
-        new PostgresFollower(database, Purpose.PUSH),
-        new PostgresNoticeStore(database),
+        new Follower(database, Purpose.PUSH),
+        new NoticeStore(database),
         receipts,
         presence,
         new FirstSeen(wait),

@@ -12,12 +12,12 @@ import io.kodama.message.RoomType;
 import io.kodama.message.UserId;
 import io.kodama.push.Notification;
 import io.kodama.push.PushOutcome;
-import io.kodama.store.DeviceStore.Payload;
-import io.kodama.store.DeviceStore.QuietHours;
-import io.kodama.store.DeviceStore.RoomWishes;
-import io.kodama.store.DeviceStore.Wishes;
 import io.kodama.store.RoomStore.ReadMark;
-import io.kodama.store.postgres.PostgresNoticeStore;
+import io.kodama.store.postgres.DeviceStore.Payload;
+import io.kodama.store.postgres.DeviceStore.QuietHours;
+import io.kodama.store.postgres.DeviceStore.RoomWishes;
+import io.kodama.store.postgres.DeviceStore.Wishes;
+import io.kodama.store.postgres.NoticeStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -299,7 +299,7 @@ class NotifierIT {
     MessageId id = new MessageId(1);
     Message message =
         new Message(room, 1, id, writer, UUID.randomUUID(), "text", text, fixture.now());
-    Named named = Named.in(List.of(message), new PostgresNoticeStore(fixture.database));
+    Named named = Named.in(List.of(message), new NoticeStore(fixture.database));
     return named.names().getOrDefault(id, Set.of());
   }
 

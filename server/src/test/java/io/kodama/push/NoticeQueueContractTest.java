@@ -7,7 +7,7 @@ import io.kodama.message.DeviceId;
 import io.kodama.message.PushKind;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
-import io.kodama.store.NoticeStore.Due;
+import io.kodama.store.postgres.NoticeStore.Due;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -16,7 +16,7 @@ import io.kodama.store.ChangeStore.Refusal;
 import io.kodama.store.ChangeStore.Wanted;
 import io.kodama.store.RoomStore.NewRoom;
 import io.kodama.store.RoomStore.RoomSummary;
-import io.kodama.store.UserStore.NewUser;
+import io.kodama.store.postgres.UserStore.NewUser;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,8 @@ package io.kodama.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.message.RoomId;
-import io.kodama.store.Follower.Behind;
+import io.kodama.store.postgres.Follower;
+import io.kodama.store.postgres.Follower.Behind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.kodama.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.store.DeviceStore.QuietHours;
+import io.kodama.store.postgres.DeviceStore.QuietHours;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalTime;

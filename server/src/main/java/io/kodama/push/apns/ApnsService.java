@@ -12,7 +12,7 @@ import io.kodama.push.http.NotificationJson;
 import io.kodama.push.http.Renewed;
 import io.kodama.push.http.Renewed.Token;
 import io.kodama.push.http.SignedToken;
-import io.kodama.store.DeviceStore.Subscription;
+import io.kodama.store.postgres.DeviceStore.Subscription;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

@@ -4,7 +4,7 @@ import io.kodama.message.PushKind;
 import io.kodama.push.Notification;
 import io.kodama.push.PushOutcome;
 import io.kodama.push.PushService;
-import io.kodama.store.DeviceStore.Subscription;
+import io.kodama.store.postgres.DeviceStore.Subscription;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -3,7 +3,7 @@ package io.kodama.push.memory;
 import io.kodama.message.PushKind;
 import io.kodama.push.NoticeQueue;
 import io.kodama.runtime.BackgroundJob;
-import io.kodama.store.NoticeStore.Due;
+import io.kodama.store.postgres.NoticeStore.Due;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;

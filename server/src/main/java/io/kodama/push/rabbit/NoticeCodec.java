@@ -4,7 +4,7 @@ import io.kodama.message.DeviceId;
 import io.kodama.message.PushKind;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
-import io.kodama.store.NoticeStore.Due;
+import io.kodama.store.postgres.NoticeStore.Due;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -10,7 +10,7 @@ import io.kodama.message.PushKind;
 import io.kodama.push.NoticeQueue;
 import io.kodama.runtime.BackgroundJob;
 import io.kodama.runtime.Reminder;
-import io.kodama.store.NoticeStore.Due;
+import io.kodama.store.postgres.NoticeStore.Due;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;

@@ -8,7 +8,7 @@ import io.kodama.push.PushService;
 import io.kodama.push.http.HttpService;
 import io.kodama.push.http.NotificationJson;
 import io.kodama.push.http.StandardWebhook;
-import io.kodama.store.DeviceStore.Subscription;
+import io.kodama.store.postgres.DeviceStore.Subscription;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;

@@ -2,7 +2,7 @@ package io.kodama.store.postgres;
 
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
-import io.kodama.store.AuditStore.Action;
+import io.kodama.store.postgres.AuditStore.Action;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

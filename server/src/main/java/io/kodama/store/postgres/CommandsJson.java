@@ -1,6 +1,6 @@
 package io.kodama.store.postgres;
 
-import io.kodama.store.BotStore.Command;
+import io.kodama.store.postgres.BotStore.Command;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,6 @@
 package io.kodama.store.postgres;
 
 import io.kodama.message.UserId;
-import io.kodama.store.LetterStore;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

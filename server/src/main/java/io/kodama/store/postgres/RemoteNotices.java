@@ -3,7 +3,7 @@ package io.kodama.store.postgres;
 import io.kodama.message.Message;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
-import io.kodama.store.NoticeStore.Range;
+import io.kodama.store.postgres.NoticeStore.Range;
 import io.kodama.store.postgres.Part.Asked;
 import io.kodama.store.postgres.Sieve.Found;
 import java.time.Instant;

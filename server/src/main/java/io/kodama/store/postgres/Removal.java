@@ -5,7 +5,7 @@ import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.store.ChangeStore.Change;
 import io.kodama.store.ChangeStore.Wanted;
-import io.kodama.store.PeopleStore.Departure;
+import io.kodama.store.postgres.PeopleStore.Departure;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -10,7 +10,7 @@ import io.kodama.message.UserId;
 import io.kodama.store.Listed;
 import io.kodama.store.MessagePlace;
 import io.kodama.store.Standing;
-import io.kodama.store.UserStore.User;
+import io.kodama.store.postgres.UserStore.User;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.DayOfWeek;
@@ -105,7 +105,7 @@ final class Rows {
         new UserId(row.getLong(1)),
         row.getBoolean(2),
         row.getBoolean(3),
-        PostgresTokenStore.rights(row.getArray(4)),
+        TokenStore.rights(row.getArray(4)),
         instant(row, 5),
         row.getBoolean(6),
         row.getLong(7),

@@ -78,7 +78,7 @@ final class Sweeper implements AutoCloseable {
               : new RemoteSweep(database, remote).step();
       database.transact("remove old codes and refusals", this::sweepOld);
       boolean family = database.transact("remove expired sign-ins", this::sweepFamilies);
-      boolean hold = database.transact("forget what nobody holds", PostgresHoldStore::sweep);
+      boolean hold = database.transact("forget what nobody holds", HoldStore::sweep);
       return database.transact("mend search keys", searchKeys::step) || room || family || hold;
     } catch (RuntimeException | Error e) {
       if (stopped.getCount() > 0) {

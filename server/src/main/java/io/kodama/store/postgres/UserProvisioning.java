@@ -1,13 +1,13 @@
 package io.kodama.store.postgres;
 
 import io.kodama.message.UserId;
-import io.kodama.store.AuditStore.Action;
-import io.kodama.store.ExternalIdStore.Kind;
 import io.kodama.store.Provisioning;
 import io.kodama.store.Provisioning.Reason;
 import io.kodama.store.Provisioning.Request;
-import io.kodama.store.UserStore.NewUser;
-import io.kodama.store.UserStore.User;
+import io.kodama.store.postgres.AuditStore.Action;
+import io.kodama.store.postgres.ExternalIdStore.Kind;
+import io.kodama.store.postgres.UserStore.NewUser;
+import io.kodama.store.postgres.UserStore.User;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
@@ -64,7 +64,7 @@ final class UserProvisioning {
       }
       users.add(user);
     }
-    PostgresExternalIdStore.insert(connection, Kind.USER, assigned);
+    ExternalIdStore.insert(connection, Kind.USER, assigned);
     audit.addAll(Action.USER_CREATED, List.copyOf(created), null);
     return new Provisioning.Done(users, created.size());
   }
@@ -78,10 +78,9 @@ final class UserProvisioning {
     try (Query statement = LOCK.on(connection)) {
       statement.run();
     }
-    Map<String, Long> known = PostgresExternalIdStore.find(connection, Kind.USER, wanted);
+    Map<String, Long> known = ExternalIdStore.find(connection, Kind.USER, wanted);
     Map<Long, User> users =
-        PostgresUserStore.findAll(connection, known.values().stream().map(UserId::new).toList())
-            .stream()
+        UserStore.findAll(connection, known.values().stream().map(UserId::new).toList()).stream()
             .collect(Collectors.toMap(user -> user.userId().value(), user -> user));
     known.forEach(
         (externalId, id) -> byExternalId.put(externalId, Objects.requireNonNull(users.get(id))));
@@ -99,7 +98,7 @@ final class UserProvisioning {
     if (byKey.isEmpty()) {
       return Map.of();
     }
-    Map<String, User> byName = PostgresUserStore.insertAll(connection, byKey);
+    Map<String, User> byName = UserStore.insertAll(connection, byKey);
     try (Query statement = CLAIMS.on(connection)) {
       statement.setLongs("user_ids", byName.values(), user -> user.userId().value());
       statement.all(

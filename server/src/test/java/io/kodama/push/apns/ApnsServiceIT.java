@@ -9,7 +9,7 @@ import io.kodama.push.http.Samples;
 import io.kodama.push.http.StandIn;
 import io.kodama.push.http.StandIn.Request;
 import io.kodama.push.http.Tokens;
-import io.kodama.store.DeviceStore.Subscription;
+import io.kodama.store.postgres.DeviceStore.Subscription;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;

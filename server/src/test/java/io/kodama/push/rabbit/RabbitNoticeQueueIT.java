@@ -8,7 +8,7 @@ import io.kodama.local.RabbitNode;
 import io.kodama.message.PushKind;
 import io.kodama.push.NoticeQueue;
 import io.kodama.push.NoticeQueueContractTest;
-import io.kodama.store.NoticeStore.Due;
+import io.kodama.store.postgres.NoticeStore.Due;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import io.kodama.push.http.Samples;
 import io.kodama.push.http.StandIn;
 import io.kodama.push.http.StandIn.Request;
 import io.kodama.push.http.StandardWebhook;
-import io.kodama.store.DeviceStore.Subscription;
+import io.kodama.store.postgres.DeviceStore.Subscription;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.kodama.push.webpush;
 
 import io.kodama.message.PushKind;
-import io.kodama.store.DeviceStore.Subscription;
+import io.kodama.store.postgres.DeviceStore.Subscription;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

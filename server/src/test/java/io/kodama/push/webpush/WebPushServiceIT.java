@@ -9,7 +9,7 @@ import io.kodama.push.http.Reach;
 import io.kodama.push.http.Samples;
 import io.kodama.push.http.StandIn;
 import io.kodama.push.http.StandIn.Request;
-import io.kodama.store.DeviceStore.Subscription;
+import io.kodama.store.postgres.DeviceStore.Subscription;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

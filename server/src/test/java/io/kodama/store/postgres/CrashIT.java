@@ -17,7 +17,7 @@ import io.kodama.store.RetentionStore.Step;
 import io.kodama.store.RoomHead;
 import io.kodama.store.RoomStore.NewRoom;
 import io.kodama.store.StoreUnavailableException;
-import io.kodama.store.UserStore.NewUser;
+import io.kodama.store.postgres.UserStore.NewUser;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -53,7 +53,7 @@ class CrashIT {
     try (EmbeddedPostgres postgres = EmbeddedPostgres.start(folder);
         PostgresDatabase database = new PostgresDatabase(config(postgres))) {
       database.migrate();
-      new PostgresUserStore(database).createAll(List.of(new NewUser(ann, "ann", "Ann", null, NOW)));
+      new UserStore(database).createAll(List.of(new NewUser(ann, "ann", "Ann", null, NOW)));
       new PostgresRoomStore(database)
           .create(new NewRoom(room, RoomType.GROUP, "room", ann, List.of(), NOW));
       PostgresMessageStore messages = new PostgresMessageStore(database, ids::incrementAndGet);
@@ -90,7 +90,7 @@ class CrashIT {
     try (EmbeddedPostgres postgres = EmbeddedPostgres.start(folder);
         PostgresDatabase database = new PostgresDatabase(config(postgres))) {
       database.migrate();
-      new PostgresUserStore(database).createAll(List.of(new NewUser(ann, "eve", "Eve", null, NOW)));
+      new UserStore(database).createAll(List.of(new NewUser(ann, "eve", "Eve", null, NOW)));
       new PostgresRoomStore(database)
           .create(new NewRoom(room, RoomType.GROUP, "room", ann, List.of(), NOW));
       PostgresMessageStore messages = new PostgresMessageStore(database, ids::incrementAndGet);

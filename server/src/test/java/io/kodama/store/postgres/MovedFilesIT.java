@@ -14,8 +14,7 @@ import io.kodama.message.Attachment;
 import io.kodama.message.FileId;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
-import io.kodama.store.FileStore;
-import io.kodama.store.FileStore.NewFile;
+import io.kodama.store.postgres.FileStore.NewFile;
 import io.kodama.telemetry.Metrics;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -37,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MovedFilesIT {
 
   private final StoreFixture fixture = new StoreFixture();
-  private final FileStore files = new PostgresFileStore(fixture.database);
+  private final FileStore files = new FileStore(fixture.database);
   private final UserId ann = fixture.user();
   private final RoomId room = fixture.group(List.of(ann));
 

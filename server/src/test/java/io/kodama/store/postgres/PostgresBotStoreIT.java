@@ -1,12 +1,8 @@
 package io.kodama.store.postgres;
 
-import io.kodama.store.BotStore;
 import io.kodama.store.BotStoreContractTest;
 import io.kodama.store.MessageStore;
-import io.kodama.store.ProfileStore;
 import io.kodama.store.RoomStore;
-import io.kodama.store.TokenStore;
-import io.kodama.store.UserStore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
@@ -29,7 +25,7 @@ class PostgresBotStoreIT extends BotStoreContractTest {
     return new Stores() {
       @Override
       public BotStore bots() {
-        return new PostgresBotStore(store.database);
+        return new BotStore(store.database);
       }
 
       @Override
@@ -39,7 +35,7 @@ class PostgresBotStoreIT extends BotStoreContractTest {
 
       @Override
       public ProfileStore profiles() {
-        return new PostgresProfileStore(store.database);
+        return new ProfileStore(store.database);
       }
 
       @Override

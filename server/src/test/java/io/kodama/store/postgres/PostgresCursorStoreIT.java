@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kodama.message.DeviceId;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
-import io.kodama.store.CursorStore.Cursor;
+import io.kodama.store.postgres.CursorStore.Cursor;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;

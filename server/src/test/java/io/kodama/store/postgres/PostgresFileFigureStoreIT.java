@@ -10,15 +10,12 @@ import io.kodama.message.Placement;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
-import io.kodama.store.FileFigureStore;
-import io.kodama.store.FileFigureStore.Figures;
-import io.kodama.store.FileFigureStore.Held;
-import io.kodama.store.FileFigureStore.Quota;
-import io.kodama.store.FileFigureStore.Wanted;
-import io.kodama.store.FileFigureStore.Whose;
-import io.kodama.store.FileStore;
-import io.kodama.store.FileStore.NewFile;
-import io.kodama.store.HoldStore;
+import io.kodama.store.postgres.FileFigureStore.Figures;
+import io.kodama.store.postgres.FileFigureStore.Held;
+import io.kodama.store.postgres.FileFigureStore.Quota;
+import io.kodama.store.postgres.FileFigureStore.Wanted;
+import io.kodama.store.postgres.FileFigureStore.Whose;
+import io.kodama.store.postgres.FileStore.NewFile;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -37,8 +34,8 @@ class PostgresFileFigureStoreIT {
   private static final Quota OF_PERSON = new Quota(0, 100);
 
   private final StoreFixture store = new StoreFixture();
-  private final FileStore files = new PostgresFileStore(store.database);
-  private final FileFigureStore figures = new PostgresFileFigureStore(store.database);
+  private final FileStore files = new FileStore(store.database);
+  private final FileFigureStore figures = new FileFigureStore(store.database);
   private final UserId ann = store.user();
   private final RoomId room = store.group(List.of(ann));
 
@@ -114,7 +111,7 @@ class PostgresFileFigureStoreIT {
 
   @Test
   void shouldCountWhatIsUnderLegalHoldUntilThatIsReleased() {
-    HoldStore holds = new PostgresHoldStore(store.database);
+    HoldStore holds = new HoldStore(store.database);
     message(List.of(sent(id(), 7)));
     long hold = holds.hold(room, "a lawsuit", Actor.OPERATOR, NOW).orElseThrow().holdId();
 
@@ -122,7 +119,7 @@ class PostgresFileFigureStoreIT {
     assertThat(figures.all()).isEqualTo(new Figures(1, 7));
 
     holds.release(hold, Actor.OPERATOR, NOW);
-    store.database.transact("forget what was held", PostgresHoldStore::sweep);
+    store.database.transact("forget what was held", HoldStore::sweep);
 
     assertThat(figures.all()).isEqualTo(new Figures(0, 0));
   }

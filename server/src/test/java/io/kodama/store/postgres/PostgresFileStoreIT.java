@@ -18,9 +18,8 @@ import io.kodama.message.Placement;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.pictures.Previews;
-import io.kodama.store.FileStore;
-import io.kodama.store.FileStore.NewFile;
-import io.kodama.store.FileStore.Removal;
+import io.kodama.store.postgres.FileStore.NewFile;
+import io.kodama.store.postgres.FileStore.Removal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -39,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PostgresFileStoreIT {
 
   private final StoreFixture store = new StoreFixture();
-  private final FileStore files = new PostgresFileStore(store.database);
+  private final FileStore files = new FileStore(store.database);
   private final UserId ann = store.user();
   private final RoomId room = store.group(List.of(ann));
 
@@ -127,8 +126,7 @@ class PostgresFileStoreIT {
     Files.createFile(folder.resolve("%02x".formatted(next.value() % 256)));
     try (Previews previews = new Previews(List.of())) {
       Quotas quotas =
-          new Quotas(
-              new PostgresFileFigureStore(store.database), () -> TeamConfig.DEFAULT, () -> NOW);
+          new Quotas(new FileFigureStore(store.database), () -> TeamConfig.DEFAULT, () -> NOW);
       Receiver receiver =
           new Receiver(vault, files, quotas, previews, store.ids::incrementAndGet, () -> NOW);
       Incoming plan =

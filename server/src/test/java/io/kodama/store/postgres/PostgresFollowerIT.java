@@ -9,12 +9,11 @@ import io.kodama.message.UserId;
 import io.kodama.store.Actor;
 import io.kodama.store.ChangeStore.Change;
 import io.kodama.store.ChangeStore.Wanted;
-import io.kodama.store.DeviceStore.Subscription;
-import io.kodama.store.Follower;
-import io.kodama.store.Follower.Behind;
-import io.kodama.store.Follower.Purpose;
 import io.kodama.store.FollowerContractTest;
 import io.kodama.store.RoomHead;
+import io.kodama.store.postgres.DeviceStore.Subscription;
+import io.kodama.store.postgres.Follower.Behind;
+import io.kodama.store.postgres.Follower.Purpose;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +38,7 @@ class PostgresFollowerIT extends FollowerContractTest {
 
   @Override
   protected Follower follower() {
-    return new PostgresFollower(store.database, Purpose.PUSH);
+    return new Follower(store.database, Purpose.PUSH);
   }
 
   @Override

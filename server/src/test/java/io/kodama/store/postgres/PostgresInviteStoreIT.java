@@ -8,9 +8,9 @@ import io.kodama.message.UserId;
 import io.kodama.store.Actor;
 import io.kodama.store.Admission;
 import io.kodama.store.Admission.Outcome;
-import io.kodama.store.InviteStore.Invite;
 import io.kodama.store.TokenHash;
-import io.kodama.store.UserStore.NewUser;
+import io.kodama.store.postgres.InviteStore.Invite;
+import io.kodama.store.postgres.UserStore.NewUser;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ class PostgresInviteStoreIT {
   private static final TokenHash CODE = new TokenHash("hash of a code");
 
   private final StoreFixture store = new StoreFixture();
-  private final PostgresInviteStore invites = new PostgresInviteStore(store.database);
+  private final InviteStore invites = new InviteStore(store.database);
 
   @AfterEach
   void close() {

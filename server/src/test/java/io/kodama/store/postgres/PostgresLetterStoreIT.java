@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
-import io.kodama.store.InviteStore;
-import io.kodama.store.InviteStore.Invite;
-import io.kodama.store.LetterStore;
-import io.kodama.store.LetterStore.Queued;
-import io.kodama.store.LetterStore.Subject;
-import io.kodama.store.LetterStore.Waiting;
+import io.kodama.store.postgres.InviteStore.Invite;
+import io.kodama.store.postgres.LetterStore.Queued;
+import io.kodama.store.postgres.LetterStore.Subject;
+import io.kodama.store.postgres.LetterStore.Waiting;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,8 +31,8 @@ class PostgresLetterStoreIT {
   private static final Duration DAY = Duration.ofDays(1);
 
   private final StoreFixture store = new StoreFixture();
-  private final PostgresLetterStore queue = new PostgresLetterStore(store.database);
-  private final PostgresInviteStore invites = new PostgresInviteStore(store.database);
+  private final LetterStore queue = new LetterStore(store.database);
+  private final InviteStore invites = new InviteStore(store.database);
   private final UserId ann = store.user();
 
   @AfterEach

@@ -13,7 +13,7 @@ import io.kodama.store.AppendOutcome;
 import io.kodama.store.MessageStoreContractTest;
 import io.kodama.store.StoreUnavailableException;
 import io.kodama.store.UnstorableException;
-import io.kodama.store.UserStore.NewUser;
+import io.kodama.store.postgres.UserStore.NewUser;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;

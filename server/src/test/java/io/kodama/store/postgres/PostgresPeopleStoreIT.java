@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
-import io.kodama.store.PeopleStore.Change;
-import io.kodama.store.PeopleStore.Outcome;
+import io.kodama.store.postgres.PeopleStore.Change;
+import io.kodama.store.postgres.PeopleStore.Outcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class PostgresPeopleStoreIT {
 
   private final StoreFixture store = new StoreFixture();
-  private final PostgresPeopleStore people = new PostgresPeopleStore(store.database);
+  private final PeopleStore people = new PeopleStore(store.database);
 
   @AfterEach
   void close() {

@@ -204,7 +204,7 @@ class PostgresRetentionStoreIT {
   @Test
   void shouldForgetWhatPeopleKeptForLater() {
     Message old = send(NOW, "old");
-    PostgresSavedStore saved = new PostgresSavedStore(store.database);
+    SavedStore saved = new SavedStore(store.database);
     saved.save(ben, old.messageId());
 
     expireAll();

@@ -8,16 +8,15 @@ import io.kodama.message.DeviceId;
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
 import io.kodama.store.Credential;
-import io.kodama.store.CredentialStore;
 import io.kodama.store.TokenHash;
-import io.kodama.store.TokenStore.ApiKey;
-import io.kodama.store.TokenStore.Exchange;
-import io.kodama.store.TokenStore.NewSignIn;
-import io.kodama.store.TokenStore.RevokedSignIn;
-import io.kodama.store.TokenStore.Right;
-import io.kodama.store.TokenStore.Rotation;
-import io.kodama.store.TokenStore.SignIn;
 import io.kodama.store.UnstorableException;
+import io.kodama.store.postgres.TokenStore.ApiKey;
+import io.kodama.store.postgres.TokenStore.Exchange;
+import io.kodama.store.postgres.TokenStore.NewSignIn;
+import io.kodama.store.postgres.TokenStore.RevokedSignIn;
+import io.kodama.store.postgres.TokenStore.Right;
+import io.kodama.store.postgres.TokenStore.Rotation;
+import io.kodama.store.postgres.TokenStore.SignIn;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -133,7 +132,7 @@ class PostgresTokenStoreIT {
         .extracting(SignIn::id)
         .containsExactly(other.id());
 
-    CredentialStore credentials = new PostgresCredentialStore(store.database);
+    CredentialStore credentials = new CredentialStore(store.database);
     credentials.revokeAll(one.user(), other.credential(), Actor.OPERATOR, NOW);
     assertThat(store.tokens.signIns(one.user(), NOW)).hasSize(1);
     credentials.revokeAll(one.user(), Credential.NONE, Actor.OPERATOR, NOW);

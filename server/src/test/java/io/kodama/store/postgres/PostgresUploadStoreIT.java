@@ -12,9 +12,7 @@ import io.kodama.files.folder.FolderVault;
 import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.pictures.Previews;
-import io.kodama.store.FileStore;
-import io.kodama.store.UploadStore;
-import io.kodama.store.UploadStore.Upload;
+import io.kodama.store.postgres.UploadStore.Upload;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,8 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 class PostgresUploadStoreIT {
 
   private final StoreFixture fixture = new StoreFixture();
-  private final FileStore files = new PostgresFileStore(fixture.database);
-  private final UploadStore store = new PostgresUploadStore(fixture.database);
+  private final FileStore files = new FileStore(fixture.database);
+  private final UploadStore store = new UploadStore(fixture.database);
   private final Previews previews = new Previews(List.of());
   private final UserId ann = fixture.user();
   private final RoomId room = fixture.group(List.of(ann));
@@ -51,8 +49,7 @@ class PostgresUploadStoreIT {
         new Receiver(
             vault,
             files,
-            new Quotas(
-                new PostgresFileFigureStore(fixture.database), () -> TeamConfig.DEFAULT, () -> now),
+            new Quotas(new FileFigureStore(fixture.database), () -> TeamConfig.DEFAULT, () -> now),
             previews,
             fixture.ids::incrementAndGet,
             () -> now);

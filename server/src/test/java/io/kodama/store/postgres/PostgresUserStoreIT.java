@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
-import io.kodama.store.UserStore.Credentials;
-import io.kodama.store.UserStore.NewAdmins;
-import io.kodama.store.UserStore.NewUser;
-import io.kodama.store.UserStore.User;
+import io.kodama.store.postgres.UserStore.Credentials;
+import io.kodama.store.postgres.UserStore.NewAdmins;
+import io.kodama.store.postgres.UserStore.NewUser;
+import io.kodama.store.postgres.UserStore.User;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -17,7 +17,6 @@ import io.kodama.message.UserId;
 import io.kodama.store.Actor;
 import io.kodama.store.ChangeStore.Change;
 import io.kodama.store.ChangeStore.Wanted;
-import io.kodama.store.FileStore.NewFile;
 import io.kodama.store.MemoryRemoteMessageStore;
 import io.kodama.store.MessagePlace;
 import io.kodama.store.PageRange;
@@ -28,6 +27,7 @@ import io.kodama.store.RoomHead;
 import io.kodama.store.RoomStore.ReadMark;
 import io.kodama.store.SearchStore.Range;
 import io.kodama.store.Selection;
+import io.kodama.store.postgres.FileStore.NewFile;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -196,9 +196,7 @@ public class RemoteDifferenceIT {
       case 15 -> change(seq, user, new Change.Pin(!on));
       case 16 -> save(seq, user, !on);
       case 17 ->
-          same(
-              "follow",
-              store -> new PostgresThreadStore(store.database).follow(room, seq, user, on));
+          same("follow", store -> new ThreadStore(store.database).follow(room, seq, user, on));
       case 18 -> {
         same("repeat", store -> store.messages.append(List.of(drafts.get((int) seq - 1))));
         same("read", store -> store.rooms.advanceReads(List.of(new ReadMark(room, user, seq))));
@@ -269,7 +267,7 @@ public class RemoteDifferenceIT {
     same(
         "save",
         store -> {
-          PostgresSavedStore saved = new PostgresSavedStore(store.database);
+          SavedStore saved = new SavedStore(store.database);
           return on ? saved.save(user, id) : saved.unsave(user, id);
         });
   }
@@ -321,14 +319,13 @@ public class RemoteDifferenceIT {
     same("unread", store -> store.notices.unread(users, now(), NOW));
     same("pins", store -> store.changes.pinned(room));
     same("files", store -> store.files.ofRoom(room, null, limit));
-    same("mentions", store -> new PostgresMentionStore(store.database).mentions(user, null, limit));
-    same("threads", store -> new PostgresThreadStore(store.database).followed(user, null, limit));
-    same("saved", store -> new PostgresSavedStore(store.database).saved(user, null, limit));
+    same("mentions", store -> new MentionStore(store.database).mentions(user, null, limit));
+    same("threads", store -> new ThreadStore(store.database).followed(user, null, limit));
+    same("saved", store -> new SavedStore(store.database).saved(user, null, limit));
     same("overdue", store -> new PostgresRetentionStore(store.database).overdue(10, now(), limit));
-    same("written", store -> new PostgresArchiveStore(store.database).written(whole, user, 0));
+    same("written", store -> new ArchiveStore(store.database).written(whole, user, 0));
     same(
         "reacted",
-        store ->
-            Set.copyOf(new PostgresArchiveStore(store.database).reacted(whole, user, 0).items()));
+        store -> Set.copyOf(new ArchiveStore(store.database).reacted(whole, user, 0).items()));
   }
 }

@@ -13,7 +13,7 @@ import io.kodama.store.Actor;
 import io.kodama.store.Listed;
 import io.kodama.store.MemoryRemoteMessageStore;
 import io.kodama.store.Slice;
-import io.kodama.store.ThreadStore.Followed;
+import io.kodama.store.postgres.ThreadStore.Followed;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -63,7 +63,7 @@ class RemoteListsIT {
 
   @Test
   void shouldGoOnToOlderMentions() {
-    PostgresMentionStore mentions = new PostgresMentionStore(store.database);
+    MentionStore mentions = new MentionStore(store.database);
 
     Slice<Listed> first = mentions.mentions(ann, null, 1);
 
@@ -76,7 +76,7 @@ class RemoteListsIT {
 
   @Test
   void shouldGoOnToOlderThreads() {
-    PostgresThreadStore threads = new PostgresThreadStore(store.database);
+    ThreadStore threads = new ThreadStore(store.database);
 
     Slice<Followed> first = threads.followed(ann, null, 1);
 

@@ -17,18 +17,17 @@ import io.kodama.message.RoomId;
 import io.kodama.message.UserId;
 import io.kodama.store.Actor;
 import io.kodama.store.AppendOutcome;
-import io.kodama.store.ArchiveStore;
-import io.kodama.store.ArchiveStore.Piece;
 import io.kodama.store.ChangeStore.Change;
 import io.kodama.store.ChangeStore.Wanted;
 import io.kodama.store.MemoryRemoteMessageStore;
 import io.kodama.store.MessagePlace;
-import io.kodama.store.NoticeStore.Range;
 import io.kodama.store.PageRange;
 import io.kodama.store.RoomHead;
-import io.kodama.store.SavedStore.Saved;
 import io.kodama.store.SearchStore;
 import io.kodama.store.StoreUnavailableException;
+import io.kodama.store.postgres.ArchiveStore.Piece;
+import io.kodama.store.postgres.NoticeStore.Range;
+import io.kodama.store.postgres.SavedStore.Saved;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -283,7 +282,7 @@ class RemoteMessagesIT {
     for (int i = 0; i < 40; i++) {
       messages.add(store.send(i % 3 == 0 ? other : room, bob, "m" + i));
     }
-    PostgresSavedStore saved = new PostgresSavedStore(store.database);
+    SavedStore saved = new SavedStore(store.database);
 
     for (Message message : messages) {
       assertThat(saved.save(ann, message.messageId()))
@@ -320,7 +319,7 @@ class RemoteMessagesIT {
   void shouldLeaveAMessageThereThatNobodySaved() {
     Message message = store.send(room, ann, "not saved");
 
-    assertThat(new PostgresSavedStore(store.database).unsave(bob, message.messageId())).isTrue();
+    assertThat(new SavedStore(store.database).unsave(bob, message.messageId())).isTrue();
 
     assertThat(store.count("SELECT count(*) FROM messages")).isZero();
   }
@@ -328,7 +327,7 @@ class RemoteMessagesIT {
   @Test
   void shouldFollowThreadsOfPlainMessages() {
     Message message = store.send(room, ann, "thread?");
-    PostgresThreadStore threads = new PostgresThreadStore(store.database);
+    ThreadStore threads = new ThreadStore(store.database);
 
     assertThat(threads.follow(room, message.seq(), bob, true)).isTrue();
     assertThat(threads.read(room, message.seq(), ann, 1)).isTrue();
@@ -359,14 +358,14 @@ class RemoteMessagesIT {
     Message anns = store.send(room, ann, "ann's");
     store.send(room, bob, "bob's");
     store.messages.append(List.of(quiet(room, ann, "ann's, quietly")));
-    PostgresArchiveStore archives = new PostgresArchiveStore(store.database);
+    ArchiveStore archives = new ArchiveStore(store.database);
     Room whole = store.rooms.find(room).orElseThrow();
 
     Piece<Message> piece = archives.written(whole, ann, ArchiveStore.START);
     assertThat(piece.items()).hasSize(2).contains(anns);
     assertThat(piece.next()).isNull();
 
-    new PostgresPeopleStore(store.database).deleteMessages(ann, NOW);
+    new PeopleStore(store.database).deleteMessages(ann, NOW);
     sweep();
     assertThat(history()).extracting(Message::isDeleted).containsExactly(true, false, true);
     assertThat(remote.all()).extracting(Message::content).containsExactly("bob's");
@@ -374,7 +373,7 @@ class RemoteMessagesIT {
 
   @Test
   void shouldHoldWhatADeletedRoomHadThere() {
-    PostgresHoldStore holds = new PostgresHoldStore(store.database);
+    HoldStore holds = new HoldStore(store.database);
     holds.hold(ann, "case 1", Actor.OPERATOR, NOW);
     store.send(room, ann, "held");
     store.send(room, bob, "not held");
@@ -386,8 +385,7 @@ class RemoteMessagesIT {
     assertThat(remote.all()).isEmpty();
     assertThat(store.count("SELECT count(*) FROM messages")).isZero();
     assertThat(store.count("SELECT count(*) FROM deleted_rooms")).isZero();
-    assertThat(
-            new PostgresArchiveStore(store.database).wordings(holds.holds().getFirst(), 0).items())
+    assertThat(new ArchiveStore(store.database).wordings(holds.holds().getFirst(), 0).items())
         .extracting(ArchiveStore.Wording::content)
         .containsExactlyInAnyOrder("held", "held twice", "as edited");
   }

@@ -113,8 +113,8 @@ class RemoteMovesIT {
     RoomId other = store.group(users);
     Message elsewhere = store.send(other, ann, "elsewhere");
     change(room, 7, ann, new Change.React("👍", true));
-    new PostgresSavedStore(store.database).save(ann, elsewhere.messageId());
-    new PostgresHoldStore(store.database).hold(room, "case 1", Actor.OPERATOR, NOW);
+    new SavedStore(store.database).save(ann, elsewhere.messageId());
+    new HoldStore(store.database).hold(room, "case 1", Actor.OPERATOR, NOW);
     List<Message> before = history(room);
     store.database.keepMessagesIn(remote, true, Duration.ofMinutes(1));
 

@@ -9,7 +9,7 @@ import io.kodama.store.AppendOutcome;
 import io.kodama.store.ChangeStoreContractTest;
 import io.kodama.store.RemoteMessageStore;
 import io.kodama.store.RoomStore.NewRoom;
-import io.kodama.store.UserStore.NewUser;
+import io.kodama.store.postgres.UserStore.NewUser;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -27,15 +27,15 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
 
   final PostgresDatabase database;
   final AtomicLong ids = new AtomicLong(1_000);
-  final PostgresUserStore users;
+  final UserStore users;
   final PostgresRoomStore rooms;
   final PostgresMessageStore messages;
   final PostgresChangeStore changes;
-  final PostgresTokenStore tokens;
-  final PostgresCursorStore cursors;
-  final PostgresDeviceStore devices;
-  final PostgresNoticeStore notices;
-  final PostgresFileStore files;
+  final TokenStore tokens;
+  final CursorStore cursors;
+  final DeviceStore devices;
+  final NoticeStore notices;
+  final FileStore files;
 
   StoreFixture() {
     this(TestPostgres.migrated());
@@ -46,15 +46,15 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
    */
   StoreFixture(PostgresDatabase database) {
     this.database = database;
-    users = new PostgresUserStore(database);
+    users = new UserStore(database);
     rooms = new PostgresRoomStore(database);
     messages = new PostgresMessageStore(database, ids::incrementAndGet);
     changes = new PostgresChangeStore(database);
-    tokens = new PostgresTokenStore(database);
-    cursors = new PostgresCursorStore(database);
-    devices = new PostgresDeviceStore(database);
-    notices = new PostgresNoticeStore(database);
-    files = new PostgresFileStore(database);
+    tokens = new TokenStore(database);
+    cursors = new CursorStore(database);
+    devices = new DeviceStore(database);
+    notices = new NoticeStore(database);
+    files = new FileStore(database);
   }
 
   /** With a remote store, to which all that can go moves before each call of a contract. */
@@ -65,7 +65,7 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
   }
 
   @Override
-  public PostgresUserStore users() {
+  public UserStore users() {
     return users;
   }
 
@@ -88,7 +88,7 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
   }
 
   @Override
-  public PostgresFileStore files() {
+  public FileStore files() {
     moveWhatIsDue();
     return files;
   }
