@@ -96,14 +96,14 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <testIncludes>
-            <testInclude>io/kodama/store/cassandra/**</testInclude>
+            <testInclude>io/kodama/core/store/cassandra/**</testInclude>
             <testInclude>io/kodama/LocalhostCertificate.java</testInclude>
-            <testInclude>io/kodama/store/*StoreContractTest.java</testInclude>
-            <testInclude>io/kodama/store/AnswersContractTest.java</testInclude>
-            <testInclude>io/kodama/store/postgres/RemoteDifferenceIT.java</testInclude>
-            <testInclude>io/kodama/store/postgres/StoreFixture.java</testInclude>
-            <testInclude>io/kodama/store/MemoryRemoteMessageStore.java</testInclude>
-            <testInclude>io/kodama/store/postgres/TestPostgres.java</testInclude>
+            <testInclude>io/kodama/core/store/*StoreContractTest.java</testInclude>
+            <testInclude>io/kodama/core/store/AnswersContractTest.java</testInclude>
+            <testInclude>io/kodama/core/store/postgres/RemoteDifferenceIT.java</testInclude>
+            <testInclude>io/kodama/core/store/postgres/StoreFixture.java</testInclude>
+            <testInclude>io/kodama/core/store/MemoryRemoteMessageStore.java</testInclude>
+            <testInclude>io/kodama/core/store/postgres/TestPostgres.java</testInclude>
           </testIncludes>
         </configuration>
       </plugin>

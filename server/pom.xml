@@ -426,7 +426,7 @@
         <configuration>
           <archive>
             <manifest>
-              <mainClass>io.kodama.command.Main</mainClass>
+              <mainClass>io.kodama.app.cli.Main</mainClass>
               <addClasspath>true</addClasspath>
               <classpathPrefix>lib/</classpathPrefix>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>

@@ -1,7 +1,7 @@
 package io.kodama.app;
 
-import io.kodama.runtime.PeriodicTask;
-import io.kodama.telemetry.Metrics;
+import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

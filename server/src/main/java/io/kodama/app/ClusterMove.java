@@ -1,13 +1,16 @@
 package io.kodama.app;
 
-import io.kodama.attachments.Mover;
-import io.kodama.config.Composition;
-import io.kodama.config.Config;
-import io.kodama.config.DbConfig;
-import io.kodama.runtime.StartFailure;
-import io.kodama.store.postgres.DatabaseMove;
-import io.kodama.store.postgres.OutdatedSchemaException;
-import io.kodama.telemetry.Metrics;
+import io.kodama.core.feature.Stores;
+import io.kodama.feature.attachments.FileVaults;
+import io.kodama.feature.attachments.Mover;
+import io.kodama.platform.config.Composition;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.db.OutdatedSchemaException;
+import io.kodama.platform.db.embedded.DatabaseMove;
+import io.kodama.platform.runtime.Lifecycle;
+import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,10 @@
 package io.kodama.app;
 
-import io.kodama.app.DataDisk.Level;
-import io.kodama.http.Readiness;
-import io.kodama.runtime.BackgroundJob;
-import io.kodama.telemetry.Metrics;
+import io.kodama.platform.http.Readiness;
+import io.kodama.platform.runtime.BackgroundJob;
+import io.kodama.platform.runtime.DataDisk;
+import io.kodama.platform.runtime.DataDisk.Level;
+import io.kodama.platform.telemetry.Metrics;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Executors;

@@ -1,13 +1,15 @@
 package io.kodama.app;
 
-import io.kodama.attachments.Mover;
-import io.kodama.attachments.Mover.Tally;
-import io.kodama.config.Config;
-import io.kodama.files.FileVault;
-import io.kodama.files.s3.RefusedException;
-import io.kodama.files.s3.S3Vault;
-import io.kodama.runtime.StartFailure;
-import io.kodama.telemetry.Metrics;
+import io.kodama.feature.attachments.FileVaults;
+import io.kodama.feature.attachments.Mover;
+import io.kodama.feature.attachments.Mover.Tally;
+import io.kodama.platform.blob.FileVault;
+import io.kodama.platform.blob.s3.RefusedException;
+import io.kodama.platform.blob.s3.S3Vault;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.runtime.Lifecycle;
+import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.function.Consumer;

@@ -1,11 +1,11 @@
 package io.kodama.app;
 
-import io.kodama.config.Config;
-import io.kodama.runtime.StartFailure;
-import io.kodama.store.MessagePlace;
-import io.kodama.store.RemoteMoves;
-import io.kodama.store.RemoteMoves.Look;
-import io.kodama.store.StoreUnavailableException;
+import io.kodama.core.store.MessagePlace;
+import io.kodama.core.store.RemoteMoves;
+import io.kodama.core.store.RemoteMoves.Look;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.platform.runtime.StartFailure;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

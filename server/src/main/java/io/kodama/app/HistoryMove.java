@@ -1,12 +1,12 @@
 package io.kodama.app;
 
-import io.kodama.config.Config;
-import io.kodama.runtime.StartFailure;
-import io.kodama.store.MessagePlace;
-import io.kodama.store.RemoteMoves;
-import io.kodama.store.RemoteMoves.Step;
-import io.kodama.store.RemoteMoves.Way;
-import io.kodama.store.StoreUnavailableException;
+import io.kodama.core.store.MessagePlace;
+import io.kodama.core.store.RemoteMoves;
+import io.kodama.core.store.RemoteMoves.Step;
+import io.kodama.core.store.RemoteMoves.Way;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.platform.runtime.StartFailure;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

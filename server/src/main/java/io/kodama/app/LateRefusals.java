@@ -1,10 +1,10 @@
 package io.kodama.app;
 
-import io.kodama.delivery.Delivery;
-import io.kodama.delivery.Directive;
-import io.kodama.ingest.IngestBatch.Refused;
-import io.kodama.message.Draft;
-import io.kodama.telemetry.Traces;
+import io.kodama.core.delivery.Delivery;
+import io.kodama.core.delivery.Directive;
+import io.kodama.core.ingest.IngestBatch.Refused;
+import io.kodama.model.Draft;
+import io.kodama.platform.telemetry.Traces;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,15 +1,15 @@
 package io.kodama.app;
 
-import io.kodama.message.Message;
-import io.kodama.message.MessageKey;
-import io.kodama.message.RoomId;
-import io.kodama.store.GivenReaction;
-import io.kodama.store.MessagePlace;
-import io.kodama.store.RemoteMessageStore;
-import io.kodama.store.RoomHead;
-import io.kodama.store.StoreUnavailableException;
-import io.kodama.telemetry.Metrics;
-import io.kodama.telemetry.Metrics.AskedRemote;
+import io.kodama.core.store.GivenReaction;
+import io.kodama.core.store.MessagePlace;
+import io.kodama.core.store.RemoteMessageStore;
+import io.kodama.core.store.RoomHead;
+import io.kodama.model.Message;
+import io.kodama.model.MessageKey;
+import io.kodama.model.RoomId;
+import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.platform.telemetry.Metrics;
+import io.kodama.platform.telemetry.Metrics.AskedRemote;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

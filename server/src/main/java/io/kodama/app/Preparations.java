@@ -1,15 +1,17 @@
 package io.kodama.app;
 
-import io.kodama.auth.AccessTokens;
-import io.kodama.auth.Revocations;
-import io.kodama.auth.SigningKeys;
-import io.kodama.config.Config;
-import io.kodama.config.S3Config;
-import io.kodama.http.ClientAddress;
-import io.kodama.http.HttpFront;
-import io.kodama.http.WebUi;
-import io.kodama.runtime.CarrierThreads;
-import io.kodama.runtime.StartFailure;
+import io.kodama.core.auth.AccessTokens;
+import io.kodama.core.auth.Revocations;
+import io.kodama.core.auth.SigningKeys;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.config.S3Config;
+import io.kodama.platform.http.ClientAddress;
+import io.kodama.platform.http.HttpFront;
+import io.kodama.platform.http.WebUi;
+import io.kodama.platform.runtime.CarrierThreads;
+import io.kodama.platform.runtime.DataDisk;
+import io.kodama.platform.runtime.Lifecycle;
+import io.kodama.platform.runtime.StartFailure;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;

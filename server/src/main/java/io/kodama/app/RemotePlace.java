@@ -1,12 +1,13 @@
 package io.kodama.app;
 
-import io.kodama.config.CassandraConfig;
-import io.kodama.config.Config;
-import io.kodama.runtime.Backoff;
-import io.kodama.runtime.StartFailure;
-import io.kodama.store.RemoteMessageService;
-import io.kodama.store.StoreUnavailableException;
-import io.kodama.telemetry.Metrics;
+import io.kodama.core.feature.Stores;
+import io.kodama.core.store.RemoteMessageService;
+import io.kodama.platform.config.CassandraConfig;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.platform.runtime.Backoff;
+import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;

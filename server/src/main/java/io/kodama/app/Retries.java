@@ -1,8 +1,8 @@
 package io.kodama.app;
 
-import io.kodama.runtime.Backoff;
-import io.kodama.runtime.StartFailure;
-import io.kodama.store.StoreUnavailableException;
+import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.platform.runtime.Backoff;
+import io.kodama.platform.runtime.StartFailure;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package io.kodama.app;
 
-import io.kodama.auth.TeamRules;
-import io.kodama.runtime.PeriodicTask;
+import io.kodama.core.auth.TeamRules;
+import io.kodama.platform.runtime.PeriodicTask;
 import java.time.Duration;
 import java.util.function.Consumer;
 

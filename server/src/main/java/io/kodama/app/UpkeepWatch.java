@@ -1,11 +1,13 @@
 package io.kodama.app;
 
-import io.kodama.backup.NightlyBackups;
-import io.kodama.config.Composition;
-import io.kodama.config.Config;
-import io.kodama.operations.Upkeep;
-import io.kodama.telemetry.Metrics;
-import io.kodama.tls.CertificateRenewal;
+import io.kodama.app.backup.NightlyBackups;
+import io.kodama.platform.config.Composition;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.operations.Upkeep;
+import io.kodama.platform.runtime.DataDisk;
+import io.kodama.platform.runtime.Lifecycle;
+import io.kodama.platform.telemetry.Metrics;
+import io.kodama.platform.tls.CertificateRenewal;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -14,7 +14,7 @@ import io.kodama.local.Part;
 import io.kodama.local.PostgresServer;
 import io.kodama.local.RabbitNode;
 import io.kodama.local.RedisServer;
-import io.kodama.runtime.StartFailure;
+import io.kodama.platform.runtime.StartFailure;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.io.IOException;

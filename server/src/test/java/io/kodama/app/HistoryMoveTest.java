@@ -2,10 +2,10 @@ package io.kodama.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.message.RoomId;
-import io.kodama.store.MessagePlace;
-import io.kodama.store.RemoteMoves;
-import io.kodama.store.StoreUnavailableException;
+import io.kodama.core.store.MessagePlace;
+import io.kodama.core.store.RemoteMoves;
+import io.kodama.model.RoomId;
+import io.kodama.platform.db.StoreUnavailableException;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,17 +2,17 @@ package io.kodama.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.delivery.Delivery;
-import io.kodama.delivery.Directive;
-import io.kodama.delivery.RoomChange;
-import io.kodama.delivery.RoomSignal;
-import io.kodama.delivery.StateChange;
-import io.kodama.ingest.IngestBatch.Refused;
-import io.kodama.message.Draft;
-import io.kodama.message.Message;
-import io.kodama.message.Refusal;
-import io.kodama.message.RoomId;
-import io.kodama.message.UserId;
+import io.kodama.core.delivery.Delivery;
+import io.kodama.core.delivery.Directive;
+import io.kodama.core.delivery.RoomChange;
+import io.kodama.core.delivery.RoomSignal;
+import io.kodama.core.delivery.StateChange;
+import io.kodama.core.ingest.IngestBatch.Refused;
+import io.kodama.model.Draft;
+import io.kodama.model.Message;
+import io.kodama.model.Refusal;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.ProblemException;
 import io.kodama.client.http.Session;
 import io.kodama.client.raw.RawConnection;
-import io.kodama.runtime.StartFailure;
+import io.kodama.platform.runtime.StartFailure;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

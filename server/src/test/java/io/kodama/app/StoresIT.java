@@ -3,9 +3,10 @@ package io.kodama.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kodama.config.DbConfig;
+import io.kodama.core.feature.Stores;
 import io.kodama.local.PostgresServer;
-import io.kodama.runtime.StartFailure;
+import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.runtime.StartFailure;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package io.kodama.app;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.kodama.client.http.KodamaApi;
-import io.kodama.config.Config;
-import io.kodama.config.ConfigSources;
-import io.kodama.runtime.StartFailure;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.config.ConfigSources;
+import io.kodama.platform.runtime.StartFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.kodama.LocalhostCertificate;
 import io.kodama.local.KodamaProcess;
 import io.kodama.local.ServerProgram;
-import io.kodama.runtime.StartFailure;
+import io.kodama.platform.runtime.StartFailure;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

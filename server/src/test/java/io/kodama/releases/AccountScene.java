@@ -1,7 +1,7 @@
 package io.kodama.releases;
 
-import io.kodama.auth.AuthenticatorApp;
-import io.kodama.auth.passkey.SecurityKey;
+import io.kodama.feature.signin.passkey.SecurityKey;
+import io.kodama.feature.signin.twofactor.AuthenticatorApp;
 import io.kodama.releases.Calls.Answer;
 import java.time.Instant;
 import java.util.HashMap;

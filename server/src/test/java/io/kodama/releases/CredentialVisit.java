@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.auth.AuthenticatorApp;
-import io.kodama.auth.passkey.SecurityKey;
+import io.kodama.feature.signin.passkey.SecurityKey;
+import io.kodama.feature.signin.twofactor.AuthenticatorApp;
 import io.kodama.releases.Calls.Answer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

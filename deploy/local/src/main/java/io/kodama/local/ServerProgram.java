@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  */
 public record ServerProgram(List<String> javaArguments) {
 
-  private static final String MAIN_CLASS = "io.kodama.command.Main";
+  private static final String MAIN_CLASS = "io.kodama.app.cli.Main";
 
   public ServerProgram {
     javaArguments = List.copyOf(javaArguments);

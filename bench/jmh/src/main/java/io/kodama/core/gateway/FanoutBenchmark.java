@@ -1,0 +1,145 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.delivery.memory.MemoryDelivery;
+import io.kodama.core.store.RoomHead;
+import io.kodama.model.Message;
+import io.kodama.model.MessageId;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.config.GatewayConfig;
+import io.kodama.platform.config.Rate;
+import io.kodama.platform.telemetry.Metrics;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.util.ReferenceCountUtil;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.annotations.Warmup;
+
+/**
+ * A gateway's way of one committed message, from the hint to the bytes of a WebSocket frame for
+ * each member of the room: put in order, encoded once, handed to the event loop, into every outbox
+ * and out of it again. What the kernel does with the bytes is not in it.
+ */
+@State(Scope.Benchmark)
+@BenchmarkMode(Mode.AverageTime)
+@OutputTimeUnit(TimeUnit.MICROSECONDS)
+@Warmup(iterations = 5, time = 1)
+@Measurement(iterations = 5, time = 1)
+@Fork(1)
+public class FanoutBenchmark {
+
+  private static final RoomId ROOM = new RoomId(123_456_789_012_345_678L);
+  private static final Duration LONG = Duration.ofHours(1);
+  private static final GatewayConfig CONFIG =
+      new GatewayConfig(
+          LONG,
+          LONG,
+          64 * 1024,
+          1024 * 1024,
+          20,
+          new Rate(100, Duration.ofSeconds(1), 500),
+          new Rate(20, Duration.ofSeconds(1), 20),
+          1000,
+          LONG,
+          100_000,
+          Duration.ofSeconds(1));
+
+  /** Connections of the room on this gateway. */
+  @Param({"2", "1000"})
+  public int members;
+
+  private final EmbeddedChannel loop = new EmbeddedChannel();
+  private final Metrics metrics = new Metrics();
+  private final MemoryDelivery delivery = new MemoryDelivery("gateway-1");
+  private final String content = "x".repeat(100);
+  private RoomFeeds feeds = feeds();
+  private long seq;
+
+  /** The socket's end: takes the frame and lets go of its memory. */
+  private static final class Sink extends ChannelOutboundHandlerAdapter {
+    @Override
+    public void write(ChannelHandlerContext context, Object frame, ChannelPromise promise) {
+      ReferenceCountUtil.release(frame);
+    }
+
+    @Override
+    public void flush(ChannelHandlerContext context) {}
+  }
+
+  @SuppressWarnings("NullAway") // nothing is missing, so the stores are never asked
+  private RoomFeeds feeds() {
+    return new RoomFeeds(delivery, null, null, Runnable::run, metrics);
+  }
+
+  @SuppressWarnings("NullAway") // nobody joins, sends or reads history here
+  private Handlers handlers(Connections connections) {
+    return new Handlers(
+        CONFIG,
+        InstantSource.system(),
+        metrics,
+        connections,
+        feeds,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
+  }
+
+  @Setup
+  public void seat() {
+    Connections connections =
+        new Connections(100_000, Periods.DEFAULT.tick(), InstantSource.system(), metrics);
+    Handlers handlers = handlers(connections);
+    LoopShard shard = connections.shard(loop.eventLoop());
+    RoomFeed feed = feeds.hold(List.of(ROOM)).getFirst();
+    feed.settle(0);
+    for (int i = 0; i < members; i++) {
+      EmbeddedChannel socket = new EmbeddedChannel(new Sink());
+      Connection connection = new Connection(i, socket, shard, handlers);
+      shard.add(connection);
+      shard.seat(connection, feed, RoomHead.START);
+    }
+  }
+
+  @TearDown
+  public void end() {
+    metrics.close();
+  }
+
+  @Benchmark
+  public void oneMessageToAll() {
+    seq++;
+    Message message =
+        new Message(
+            ROOM,
+            seq,
+            new MessageId(seq),
+            new UserId(1),
+            new UUID(1, seq),
+            "text",
+            content,
+            Instant.EPOCH);
+    feeds.accept(List.of(message), Instant.EPOCH);
+    loop.runPendingTasks();
+  }
+}

@@ -1,0 +1,105 @@
+package io.kodama.core.store.cassandra;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.CqlSessionBuilder;
+import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
+import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
+import com.datastax.oss.driver.api.core.config.ProgrammaticDriverConfigLoaderBuilder;
+import com.datastax.oss.driver.api.core.ssl.SslEngineFactory;
+import io.kodama.core.store.RemoteMessageService;
+import io.kodama.platform.config.CassandraConfig;
+import io.kodama.platform.db.StoreUnavailableException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Opens a session with the nodes that the configuration names. */
+public final class CassandraService implements RemoteMessageService {
+
+  /** Of one attempt; a node that has died without a word costs no more. */
+  private static final Duration ATTEMPT = Duration.ofSeconds(3);
+
+  /** After this long another node is asked too, and the first answer counts. */
+  private static final Duration HESITATION = Duration.ofMillis(750);
+
+  private static final Duration HEARTBEAT = Duration.ofSeconds(5);
+  private static final Duration LONGEST_ABSENCE = Duration.ofSeconds(2);
+
+  private static final int ROWS_IN_PAGE = 1_000;
+
+  private final ContactPoints.Resolver resolver;
+
+  public CassandraService() {
+    this(InetAddress::getAllByName);
+  }
+
+  CassandraService(ContactPoints.Resolver resolver) {
+    this.resolver = resolver;
+  }
+
+  @Override
+  public Reached reach(CassandraConfig config) {
+    Optional<SslEngineFactory> tls = Tls.of(config);
+    CqlSession session = null;
+    try {
+      session = open(config, tls);
+      Cql cql = new Cql(config.keyspace());
+      Schema.make(session, cql, config);
+      return new CassandraRemoteMessageStore(
+          new Sessions(session, () -> open(config, tls), cql), config.timeout());
+    } catch (RuntimeException e) {
+      if (session != null) {
+        session.close();
+      }
+      throw e instanceof StoreUnavailableException known ? known : Requests.unavailable(e);
+    }
+  }
+
+  private CqlSession open(CassandraConfig config, Optional<SslEngineFactory> tls) {
+    ClassLoader loader = CassandraService.class.getClassLoader();
+    CqlSessionBuilder builder =
+        CqlSession.builder()
+            .addContactPoints(ContactPoints.resolve(config.nodes(), resolver))
+            .withClassLoader(loader)
+            .withConfigLoader(options(config, loader));
+    if (!config.password().isEmpty()) {
+      builder.withAuthCredentials(config.user(), config.password());
+    }
+    tls.ifPresent(builder::withSslEngineFactory);
+    return builder.build();
+  }
+
+  private static DriverConfigLoader options(CassandraConfig config, ClassLoader loader) {
+    ProgrammaticDriverConfigLoaderBuilder options =
+        DriverConfigLoader.programmaticBuilder(loader)
+            .withString(DefaultDriverOption.REQUEST_CONSISTENCY, "LOCAL_QUORUM")
+            .withBoolean(DefaultDriverOption.REQUEST_DEFAULT_IDEMPOTENCE, true)
+            .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, ATTEMPT)
+            .withInt(DefaultDriverOption.REQUEST_PAGE_SIZE, ROWS_IN_PAGE)
+            .withString(
+                DefaultDriverOption.SPECULATIVE_EXECUTION_POLICY_CLASS,
+                "ConstantSpeculativeExecutionPolicy")
+            .withInt(DefaultDriverOption.SPECULATIVE_EXECUTION_MAX, 2)
+            .withDuration(DefaultDriverOption.SPECULATIVE_EXECUTION_DELAY, HESITATION)
+            .withStringList(
+                DefaultDriverOption.METADATA_SCHEMA_REFRESHED_KEYSPACES, List.of(config.keyspace()))
+            .withDuration(
+                DefaultDriverOption.METADATA_SCHEMA_REQUEST_TIMEOUT, Schema.LONGEST_CHANGE)
+            .withDuration(DefaultDriverOption.HEARTBEAT_INTERVAL, HEARTBEAT)
+            .withDuration(DefaultDriverOption.HEARTBEAT_TIMEOUT, ATTEMPT)
+            .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, Duration.ofMillis(250))
+            .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, LONGEST_ABSENCE)
+            // Whoever asks says that it is away; the driver would say so every second.
+            .withBoolean(DefaultDriverOption.CONNECTION_WARN_INIT_ERROR, false)
+            // Whoever closes it asks nothing more: its threads need not wait for that.
+            .withInt(DefaultDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0)
+            .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0);
+    return (config.datacenter().isPresent()
+            ? options.withString(
+                DefaultDriverOption.LOAD_BALANCING_LOCAL_DATACENTER, config.datacenter().get())
+            : options.withString(
+                DefaultDriverOption.LOAD_BALANCING_POLICY_CLASS, "DcInferringLoadBalancingPolicy"))
+        .build();
+  }
+}

@@ -1,0 +1,57 @@
+package io.kodama.core.store.cassandra;
+
+import com.datastax.oss.driver.api.core.ssl.SslEngineFactory;
+import io.kodama.platform.config.CassandraConfig;
+import io.kodama.platform.config.ConfigException;
+import io.kodama.platform.tls.Authorities;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/** Encrypted connections to nodes that can prove who they are. */
+final class Tls {
+
+  private Tls() {}
+
+  /**
+   * Empty where connections are not encrypted.
+   *
+   * @throws ConfigException when nobody is named who could vouch for a node
+   */
+  static Optional<SslEngineFactory> of(CassandraConfig config) {
+    return config.isEncrypted()
+        ? Optional.of(new NodeSslEngines(context(config.authority())))
+        : Optional.empty();
+  }
+
+  private static SSLContext context(String authority) {
+    try {
+      if (authority.isEmpty()) {
+        return SSLContext.getDefault();
+      }
+      TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+      trust.init(store(Authorities.read(CassandraConfig.AUTHORITY, authority)));
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, trust.getTrustManagers(), null);
+      return context;
+    } catch (GeneralSecurityException | IOException e) {
+      throw new IllegalStateException("this Java has no TLS", e);
+    }
+  }
+
+  private static KeyStore store(List<Certificate> certificates)
+      throws GeneralSecurityException, IOException {
+    KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+    store.load(null, null);
+    int count = 0;
+    for (Certificate certificate : certificates) {
+      store.setCertificateEntry(String.valueOf(count++), certificate);
+    }
+    return store;
+  }
+}

@@ -1,0 +1,208 @@
+package io.kodama.core.store.cassandra;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import io.kodama.app.cli.Main;
+import io.kodama.core.feature.Stores;
+import io.kodama.core.store.ChangeStore.Change;
+import io.kodama.core.store.ChangeStore.Wanted;
+import io.kodama.core.store.PageRange;
+import io.kodama.core.store.RemoteMessageStore;
+import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.RoomStore.NewRoom;
+import io.kodama.core.store.postgres.TestPostgres;
+import io.kodama.core.user.UserStore.NewUser;
+import io.kodama.model.Draft;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import io.kodama.platform.config.CassandraConfig;
+import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** {@code kodama history}: a move while somebody writes, and a check after a loss. */
+@Timeout(300)
+@Tag("system")
+@Requires(Program.JAVA17)
+class HistoryMoveIT {
+
+  private static final Instant NOW = Instant.parse("2026-05-01T12:00:00Z");
+  private static final UserId ANN = new UserId(1);
+  private static final AtomicLong ROOMS = new AtomicLong(2);
+
+  private final CassandraConfig cassandra = TestCassandra.shared("moves");
+  private final RoomId room = new RoomId(ROOMS.getAndIncrement());
+  private final DbConfig database = TestPostgres.emptyDatabase();
+  private final AtomicLong ids = new AtomicLong(1_000);
+
+  @TempDir private Path folder;
+
+  @Test
+  void shouldMoveThereAndBackWhileSomebodyWrites() throws Exception {
+    try (Stores stores = Stores.open(database, Duration.ZERO, ids::incrementAndGet)) {
+      makeRoom(stores);
+      write(stores, 2_500);
+      List<Message> old = history(stores);
+      RemoteMessageStore there = TestCassandra.reach(cassandra);
+
+      stores.database().keepMessagesIn(there, true, Duration.ofMinutes(1));
+      assertThat(moveWhileWriting(stores, "cassandra"))
+          .contains("messages moved, 0 are in neither place");
+      assertThat(there.run(room, 1, 2_500)).isEqualTo(old);
+      assertThat(history(stores)).startsWith(old.toArray(Message[]::new));
+
+      stores.database().keepMessagesIn(there, false, Duration.ofMinutes(1));
+      assertThat(moveWhileWriting(stores, "postgres"))
+          .contains("0 are in neither place", "Servers can do without");
+      assertThat(move("postgres")).contains("0 messages moved, 0 are in neither place");
+      assertThat(history(stores)).startsWith(old.toArray(Message[]::new));
+    }
+    try (Stores alone = Stores.open(database, Duration.ZERO, ids::incrementAndGet)) {
+      assertThat(history(alone)).hasSizeGreaterThan(2_500).noneMatch(Message::isDeleted);
+    }
+  }
+
+  @Test
+  void shouldNameWhatIsLostAndGiveItUpOnlyWhenToldHowMuch() throws Exception {
+    try (Stores stores = Stores.open(database, Duration.ZERO, ids::incrementAndGet);
+        CqlSession session = CassandraRemoteMessageStoreIT.session()) {
+      makeRoom(stores);
+      stores.database().keepMessagesIn(TestCassandra.reach(cassandra), true, Duration.ofMinutes(1));
+      write(stores, 10);
+      assertThat(command(0, true, "check")).contains("Every message is there");
+
+      // As an only node has it that returns with an old disk.
+      session.execute(
+          "DELETE FROM moves.messages WHERE room = ? AND part = 0 AND seq IN (2, 8, 9, 10)",
+          room.value());
+
+      assertThat(command(1, true, "check"))
+          .contains("message 2 of room " + room, "messages 8 to 10 of room", "--give-up 4.");
+      assertThat(command(1, true, "check", "--give-up=3")).contains("Nothing was changed");
+      assertThatThrownBy(() -> history(stores)).isInstanceOf(StoreUnavailableException.class);
+      assertThat(command(0, true, "check", "--give-up=4")).contains("given up: 4.");
+      write(stores, 1);
+      assertThat(history(stores))
+          .hasSize(11)
+          .filteredOn(Message::isDeleted)
+          .extracting(Message::seq)
+          .containsExactly(2L, 8L, 9L, 10L);
+    }
+  }
+
+  @Test
+  void shouldNameARoomWhoseChangesAreUndone() throws Exception {
+    try (Stores stores = Stores.open(database, Duration.ZERO, ids::incrementAndGet);
+        CqlSession session = CassandraRemoteMessageStoreIT.session()) {
+      makeRoom(stores);
+      write(stores, 3);
+      Change edit = new Change.Edit("better", null);
+      stores.changes().apply(List.of(new Wanted(room, 2, ANN, edit, false, Instant.EPOCH, NOW)));
+      move("cassandra");
+      assertThat(command(0, true, "check")).doesNotContain("undone", "missing");
+
+      // A backup from before the edit does not have this line.
+      session.execute("DELETE FROM moves.changes WHERE room = ? AND part = 0", room.value());
+
+      assertThat(command(0, true, "check"))
+          .contains("changes of room " + room + " are missing", "are undone: 1.");
+    }
+  }
+
+  private void makeRoom(Stores stores) {
+    stores.users().createAll(List.of(new NewUser(ANN, "ann", "Ann", null, NOW)));
+    stores.rooms().create(new NewRoom(room, RoomType.GROUP, "Notes", ANN, List.of(ANN), NOW));
+  }
+
+  private void write(Stores stores, int count) {
+    stores
+        .messages()
+        .append(
+            IntStream.range(0, count)
+                .mapToObj(i -> new Draft(room, ANN, UUID.randomUUID(), "text", "m" + i, NOW, null))
+                .toList());
+  }
+
+  private List<Message> history(Stores stores) {
+    return stores.messages().page(room, new PageRange.After(0), 100_000, RoomHead.START).messages();
+  }
+
+  private String moveWhileWriting(Stores stores, String to) throws Exception {
+    AtomicBoolean isMoving = new AtomicBoolean(true);
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      Future<?> writer =
+          threads.submit(
+              () -> {
+                while (isMoving.get()) {
+                  write(stores, 3);
+                }
+              });
+      try {
+        return move(to);
+      } finally {
+        isMoving.set(false);
+        writer.get();
+      }
+    }
+  }
+
+  private String move(String to) throws Exception {
+    return command(0, to.equals("cassandra"), "move", "--to=" + to);
+  }
+
+  /** What the command says, which has to end with this status. */
+  private String command(int status, boolean takesNew, String... words) throws Exception {
+    Path config =
+        Files.writeString(
+            folder.resolve("kodama.yaml"),
+            """
+            composition: cluster
+            db: {url: "%s", user: %s, password: %s}
+            redis: {url: "redis://127.0.0.1:1"}
+            rabbit: {urls: "amqp://127.0.0.1:1"}
+            auth: {key-file: %s}
+            cassandra: {nodes: "%s", keyspace: %s, takes-new: %s}
+            """
+                .formatted(
+                    database.url(),
+                    database.user(),
+                    database.password(),
+                    folder.resolve("keys.json"),
+                    cassandra.nodes().getFirst(),
+                    cassandra.keyspace(),
+                    takesNew));
+    StringWriter said = new StringWriter();
+    CommandLine line = Main.commandLine();
+    line.setOut(new PrintWriter(said)).setErr(new PrintWriter(said));
+    List<String> all = new ArrayList<>(List.of("history"));
+    all.addAll(List.of(words));
+    all.add("--config=" + config);
+    assertThat(line.execute(all.toArray(String[]::new))).as(said.toString()).isEqualTo(status);
+    return said.toString();
+  }
+}

@@ -1,0 +1,158 @@
+package io.kodama.core.store.cassandra;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.kodama.core.store.RemoteMessageService;
+import io.kodama.local.CassandraNode;
+import io.kodama.model.Message;
+import io.kodama.model.MessageKey;
+import io.kodama.model.RoomId;
+import io.kodama.platform.config.CassandraConfig;
+import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What holds while nodes die, hang and come back. */
+@Timeout(300)
+@Tag("system")
+@Requires(Program.JAVA17)
+class LostNodesIT {
+
+  private static final RoomId ROOM = new RoomId(1);
+
+  private List<CassandraNode> nodes = List.of();
+
+  @AfterEach
+  void stop() {
+    nodes.forEach(CassandraNode::kill);
+  }
+
+  private RemoteMessageService.Reached reach(int count, Duration timeout) {
+    nodes = TestCassandra.start(count);
+    return TestCassandra.reach(TestCassandra.config(nodes, "kodama", timeout));
+  }
+
+  @Test
+  void shouldSayInTimeThatItIsAwayAndHaveEverythingAfterwards() {
+    try (RemoteMessageService.Reached store = reach(1, Duration.ofSeconds(4))) {
+      CassandraNode node = nodes.getFirst();
+      Message first = CassandraRemoteMessageStoreIT.message(ROOM, 1);
+      Message second = CassandraRemoteMessageStoreIT.message(ROOM, 2);
+      put(store, 1, first);
+
+      node.kill();
+      refuses(store);
+      await().until(() -> !store.isReady());
+
+      node.start();
+      await().until(store::isReady);
+      assertThat(read(store)).containsExactly(first);
+
+      node.pause();
+      refuses(store);
+      node.resume();
+      await().until(store::isReady);
+      put(store, 2, second);
+      assertThat(read(store)).containsExactly(first, second);
+    }
+  }
+
+  @Test
+  void shouldFindANodeThatReturnsAtAnotherAddress() {
+    nodes = TestCassandra.start(1);
+    CassandraNode node = nodes.getFirst();
+    AtomicReference<String> address = new AtomicReference<>("127.0.0.1");
+    CassandraService service = new CassandraService(_ -> InetAddress.getAllByName(address.get()));
+    CassandraConfig config = TestCassandra.config(nodes, "kodama", Duration.ofSeconds(60));
+    try (RemoteMessageService.Reached store = TestCassandra.reach(service, config)) {
+      Message first = CassandraRemoteMessageStoreIT.message(ROOM, 1);
+      Message second = CassandraRemoteMessageStoreIT.message(ROOM, 2);
+      store.put(1, List.of(first));
+
+      node.kill();
+      await().until(() -> !store.isReady());
+      node.moveTo("127.0.0.2");
+      node.start();
+      address.set("127.0.0.2");
+
+      await().until(store::isReady);
+      store.put(2, List.of(second));
+      assertThat(store.run(ROOM, 1, 9)).containsExactly(first, second);
+    }
+  }
+
+  private static void refuses(RemoteMessageService.Reached store) {
+    assertThatThrownBy(() -> store.run(ROOM, 1, 9)).isInstanceOf(StoreUnavailableException.class);
+  }
+
+  /** Repeats the write, which is idempotent, when a busy machine trips the short timeout. */
+  private static void put(RemoteMessageService.Reached store, long number, Message message) {
+    await()
+        .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
+        .untilAsserted(() -> store.put(number, List.of(message)));
+  }
+
+  private static List<Message> read(RemoteMessageService.Reached store) {
+    return await()
+        .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
+        .until(() -> store.run(ROOM, 1, 9), _ -> true);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldFailWithinNineSecondsWhileTheNodeIsDownOrPaused() {
+    try (RemoteMessageService.Reached store = reach(1, Duration.ofSeconds(4))) {
+      CassandraNode node = nodes.getFirst();
+
+      node.kill();
+      refusesWithinNineSeconds(store);
+
+      await().until(() -> !store.isReady());
+      node.start();
+      await().until(store::isReady);
+      node.pause();
+      refusesWithinNineSeconds(store);
+    }
+  }
+
+  private static void refusesWithinNineSeconds(RemoteMessageService.Reached store) {
+    long before = System.nanoTime();
+    refuses(store);
+    assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(9));
+  }
+
+  @Test
+  void shouldGoOnWithoutOneOfThree() {
+    try (RemoteMessageService.Reached store = reach(3, Duration.ofSeconds(20))) {
+      Message first = CassandraRemoteMessageStoreIT.message(ROOM, 1);
+      store.put(1, List.of(first));
+
+      nodes.get(0).kill();
+      Message second = CassandraRemoteMessageStoreIT.message(ROOM, 2);
+      store.put(2, List.of(second));
+      assertThat(store.run(ROOM, 1, 9)).containsExactly(first, second);
+
+      // It has missed the second message, and together with it another one answers.
+      nodes.get(0).start();
+      nodes.get(1).pause();
+      assertThat(store.find(List.of(MessageKey.of(second)), Map.of(ROOM, 2L)))
+          .containsExactly(second);
+      Message third = CassandraRemoteMessageStoreIT.message(ROOM, 3);
+      store.put(3, List.of(third));
+
+      nodes.get(1).resume();
+      assertThat(store.run(ROOM, 1, 9)).containsExactly(first, second, third);
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package io.kodama.core.store.cassandra;
+
+import static org.awaitility.Awaitility.await;
+
+import io.kodama.LocalhostCertificate;
+import io.kodama.core.store.RemoteMessageService;
+import io.kodama.local.CassandraNode;
+import io.kodama.platform.config.CassandraConfig;
+import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.platform.runtime.FileTree;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A real Cassandra of one node for the whole run of the JVM, and ways to reach any. */
+final class TestCassandra {
+
+  /** It takes connections with and without TLS. */
+  private static final class Shared {
+    static final LocalhostCertificate CERTIFICATE = certificate();
+    static final CassandraNode NODE = start(1, encryption()).getFirst();
+
+    private static LocalhostCertificate certificate() {
+      try {
+        Path folder = Files.createTempDirectory("kodama-cassandra-tls");
+        folder.toFile().deleteOnExit();
+        Path file = folder.resolve("node.p12");
+        file.toFile().deleteOnExit(); // before its folder: the last named goes first
+        return LocalhostCertificate.make(file);
+      } catch (Exception e) {
+        throw new IllegalStateException(e);
+      }
+    }
+
+    private static String encryption() {
+      return """
+      client_encryption_options:
+        enabled: true
+        optional: true
+        store_type: PKCS12
+        keystore: %s
+        keystore_password: %s
+      """
+          .formatted(CERTIFICATE.store(), LocalhostCertificate.PASSWORD);
+    }
+  }
+
+  private TestCassandra() {}
+
+  /** Nodes that end with the JVM, if not before. */
+  static List<CassandraNode> start(int count) {
+    return start(count, "");
+  }
+
+  private static List<CassandraNode> start(int count, String settings) {
+    try {
+      Path folder = Files.createTempDirectory("kodama-cassandra");
+      List<CassandraNode> nodes = CassandraNode.temporary(folder, count);
+      nodes.forEach(node -> node.configure(settings));
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> remove(nodes, folder)));
+      nodes.forEach(CassandraNode::launch);
+      nodes.forEach(CassandraNode::awaitReady);
+      return nodes;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void remove(List<CassandraNode> nodes, Path folder) {
+    nodes.forEach(CassandraNode::kill);
+    try {
+      FileTree.delete(folder);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static CassandraConfig shared(String keyspace) {
+    return config(List.of(Shared.NODE), keyspace, Duration.ofMinutes(1));
+  }
+
+  /** The shared node with TLS; its certificate says {@code localhost}. */
+  static CassandraConfig encrypted(String keyspace, String authority) {
+    return new CassandraConfig(
+        List.of("localhost:" + Shared.NODE.port()),
+        Optional.empty(),
+        keyspace,
+        "kodama",
+        "",
+        true,
+        authority,
+        Map.of(),
+        true,
+        Duration.ofMinutes(1),
+        Duration.ofSeconds(20));
+  }
+
+  static LocalhostCertificate certificate() {
+    return Shared.CERTIFICATE;
+  }
+
+  static CassandraConfig config(List<CassandraNode> nodes, String keyspace, Duration timeout) {
+    return new CassandraConfig(
+        nodes.stream().map(node -> "127.0.0.1:" + node.port()).toList(),
+        Optional.empty(),
+        keyspace,
+        "kodama",
+        "",
+        false,
+        "",
+        Map.of(),
+        true,
+        Duration.ofMinutes(1),
+        timeout);
+  }
+
+  /** Waits until the nodes know of each other. */
+  static RemoteMessageService.Reached reach(CassandraConfig config) {
+    return reach(new CassandraService(), config);
+  }
+
+  static RemoteMessageService.Reached reach(CassandraService service, CassandraConfig config) {
+    return await()
+        .atMost(Duration.ofMinutes(2))
+        .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
+        .until(() -> service.reach(config), store -> store != null);
+  }
+}

@@ -1,0 +1,173 @@
+package io.kodama.app.backup;
+
+import io.kodama.platform.config.Composition;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.db.embedded.LiveCopy;
+import io.kodama.platform.db.embedded.RunningPostgres;
+import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.WritableDirectory;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPOutputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One file with everything that an embedded server has: its database, its signing keys and what
+ * people sent. It is made while people chat; {@link Restoration} brings it back.
+ */
+public final class Backup {
+
+  static final String DATABASE = "postgres/";
+  static final String KEYS = "keys.json";
+  static final String FILES = "files/";
+
+  private static final Logger LOG = LoggerFactory.getLogger(Backup.class);
+  private static final int BUFFER_BYTES = 256 * 1024;
+
+  /** What a backup may leave out. */
+  enum Contents {
+    ALL,
+    /** Without the files that people sent, which stay where they are. */
+    DATABASE
+  }
+
+  private Backup() {}
+
+  /**
+   * @param config of an installation whose database runs
+   * @param file is replaced once the new one is whole
+   * @return what it holds, in bytes before they were packed
+   */
+  public static long write(Config config, Path file) throws StartFailure {
+    return write(config, file, Contents.ALL);
+  }
+
+  static long write(Config config, Path file, Contents contents) throws StartFailure {
+    if (config.composition() != Composition.EMBEDDED) {
+      throw new StartFailure(
+          "this backs up one process with everything inside; for a cluster see 'Backup and restore'"
+              + " in docs/operations.md");
+    }
+    Path whole = file.toAbsolutePath();
+    Path unfinished = whole.resolveSibling("." + whole.getFileName() + ".unfinished");
+    try {
+      Files.deleteIfExists(unfinished);
+      Files.createFile(
+          unfinished,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      long bytes = pack(config, unfinished, contents);
+      try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
+        channel.force(true);
+      }
+      Files.move(
+          unfinished, whole, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      return bytes;
+    } catch (IOException e) {
+      Path directory = whole.resolveSibling("");
+      String reason =
+          WritableDirectory.problem(directory)
+              .orElse(
+                  Files.exists(directory)
+                      ? StartFailure.root(e)
+                      : "the directory does not exist. Create it first.");
+      throw new StartFailure(
+          "the backup could not be written to %s: %s".formatted(whole, reason), e);
+    } finally {
+      remove(unfinished);
+    }
+  }
+
+  private static void remove(Path unfinished) {
+    try {
+      Files.deleteIfExists(unfinished);
+    } catch (IOException e) {
+      // On a read-only file system, deleting fails even though nothing was written.
+      if (Files.exists(unfinished)) {
+        LOG.warn("{} is left over: {}", unfinished, e.toString());
+      }
+    }
+  }
+
+  private static long pack(Config config, Path file, Contents contents) throws IOException {
+    Optional<RunningPostgres> running = RunningPostgres.find(config.dataDir());
+    if (running.isEmpty()) {
+      throw new IOException("its database ended meanwhile");
+    }
+    try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file), BUFFER_BYTES);
+        TarArchiveOutputStream tar = new TarArchiveOutputStream(new Quick(out))) {
+      tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+      tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
+      LiveCopy.write(
+          config.dataDir(),
+          running.get(),
+          (name, size, content) -> add(tar, DATABASE + name, size, content));
+      copy(tar, KEYS, config.auth().keyFile());
+      // A file is there before a message names it: whatever the database names by now is copied.
+      if (config.filesDir().isPresent() && contents == Contents.ALL) {
+        files(tar, config.filesDir().get());
+      }
+      tar.finish();
+      return tar.getBytesWritten();
+    }
+  }
+
+  private static void files(TarArchiveOutputStream tar, Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return;
+    }
+    try (DirectoryStream<Path> homes = Files.newDirectoryStream(folder, "[0-9a-f][0-9a-f]")) {
+      for (Path home : homes) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(home)) {
+          for (Path file : files) {
+            copy(tar, FILES + home.getFileName() + "/" + file.getFileName(), file);
+          }
+        }
+      }
+    }
+  }
+
+  /** What was removed meanwhile, nobody misses. */
+  private static void copy(TarArchiveOutputStream tar, String name, Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      add(tar, name, Files.size(file), in);
+    } catch (NoSuchFileException e) {
+      return;
+    }
+  }
+
+  private static void add(TarArchiveOutputStream tar, String name, long size, InputStream content)
+      throws IOException {
+    TarArchiveEntry entry = new TarArchiveEntry(name);
+    entry.setSize(size);
+    entry.setMode(name.endsWith("/") ? 0700 : 0600);
+    tar.putArchiveEntry(entry);
+    content.transferTo(tar);
+    tar.closeArchiveEntry();
+  }
+
+  /**
+   * Much of it is packed already: what little is gained by trying harder takes most of the time.
+   */
+  private static final class Quick extends GZIPOutputStream {
+
+    Quick(OutputStream out) throws IOException {
+      super(out, BUFFER_BYTES);
+      def.setLevel(Deflater.BEST_SPEED);
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package io.kodama.app.backup;
+
+import io.kodama.platform.config.Config;
+import io.kodama.platform.runtime.FileTree;
+import io.kodama.platform.runtime.StartFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies the database before a new release changes its schema: the release before could not read it
+ * any more, and this is the way back. The files that people sent stay where they are, and serve
+ * both.
+ */
+public final class BeforeUpgrade {
+
+  private static final Logger LOG = LoggerFactory.getLogger(BeforeUpgrade.class);
+
+  private BeforeUpgrade() {}
+
+  /**
+   * @param config of an installation whose database runs
+   * @param schema the version that the database has
+   * @throws StartFailure when there is no room: then nothing may be changed
+   */
+  public static void copy(Config config, String schema) throws StartFailure {
+    if (!config.backup().beforeUpgrade()) {
+      return;
+    }
+    Path folder = config.dataDir().resolve("before-upgrade");
+    try {
+      long needed = FileTree.size(config.dataDir().resolve("postgres").resolve("data"));
+      Files.createDirectories(folder);
+      long free = Files.getFileStore(folder).getUsableSpace();
+      if (free < needed) {
+        throw new StartFailure(
+            "this release changes the database, which the one before cannot read then, and there is no room for a copy in %s (%,d MB free, %,d needed): make room, or have a backup and set backup.before-upgrade to false"
+                .formatted(folder, free / 1_000_000, needed / 1_000_000));
+      }
+      List<Path> earlier = files(folder);
+      Path file = folder.resolve("kodama-schema-" + schema + ".tar.gz");
+      LOG.info("copying the database to {} before it is changed: {} MB", file, needed / 1_000_000);
+      Backup.write(config, file, Backup.Contents.DATABASE);
+      for (Path old : earlier) {
+        if (!old.equals(file)) {
+          Files.deleteIfExists(old);
+        }
+      }
+    } catch (IOException e) {
+      throw new StartFailure(
+          "the database cannot be copied to %s before it is changed (%s)"
+              .formatted(folder, StartFailure.root(e)),
+          e);
+    }
+  }
+
+  private static List<Path> files(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.toList();
+    }
+  }
+}

@@ -1,0 +1,171 @@
+package io.kodama.app.cli;
+
+import io.kodama.app.Installation;
+import io.kodama.core.auth.ApiKeys;
+import io.kodama.core.auth.ApiKeys.Creation;
+import io.kodama.core.user.TokenStore.ApiKey;
+import io.kodama.core.user.TokenStore.Right;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.runtime.StartFailure;
+import java.io.PrintWriter;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Makes, lists and revokes API keys, while the server runs or not. */
+@Command(
+    name = "apikey",
+    description = {
+      "With an API key an application's own backend makes users, tokens and rooms, and speaks for users.",
+      "A change is in effect within two seconds, also on servers that run."
+    },
+    subcommands = {
+      ApiKeyCommand.Create.class,
+      ApiKeyCommand.ListAll.class,
+      ApiKeyCommand.Revoke.class
+    })
+final class ApiKeyCommand implements Runnable {
+
+  @Spec private @Nullable CommandSpec spec;
+
+  @Override
+  public void run() {
+    throw new ParameterException(
+        Objects.requireNonNull(spec).commandLine(), "Say what to do: create, list or revoke.");
+  }
+
+  /** What all of them begin and end with. */
+  abstract static class OnKeys implements Callable<Integer> {
+
+    @Spec private @Nullable CommandSpec spec;
+
+    abstract int work(ApiKeys keys, PrintWriter out) throws StartFailure;
+
+    @Override
+    public final Integer call() throws StartFailure {
+      var line = Objects.requireNonNull(spec).commandLine();
+      Config config = ConfigFlags.load(line.getParseResult(), System.getenv());
+      try (Installation installation = Installation.open(config)) {
+        ApiKeys keys =
+            new ApiKeys(installation.stores().tokens(), Optional.empty(), InstantSource.system());
+        return work(keys, line.getOut());
+      } finally {
+        line.getOut().flush();
+      }
+    }
+  }
+
+  /** Prints nothing but the key, for scripts. */
+  @Command(
+      name = "create",
+      description = {
+        "Makes a key and prints it, this once: only a hash of it is kept.",
+        "Send it as: Authorization: Bearer kdm_…"
+      },
+      sortOptions = false)
+  static final class Create extends OnKeys {
+
+    @Parameters(
+        paramLabel = "NAME",
+        description = "what the key is for: 1 to 64 of A-Z a-z 0-9 . _ -")
+    private String name = "";
+
+    @Option(
+        names = "--rights",
+        split = ",",
+        paramLabel = "RIGHT,…",
+        description = {
+          "read: whatever only reads; write: what people do, in their name;",
+          "manage: what administrators do. Default: all three."
+        })
+    private Set<Right> rights = EnumSet.allOf(Right.class);
+
+    @Override
+    int work(ApiKeys keys, PrintWriter out) throws StartFailure {
+      return switch (keys.create(name, rights)) {
+        case Creation.Created created -> {
+          out.println(created.key());
+          yield 0;
+        }
+        case Creation.NameTaken() ->
+            throw new StartFailure(
+                "there is a key named %s already; revoke it first, or choose another name"
+                    .formatted(name));
+        case Creation.BadName() ->
+            throw new StartFailure(
+                "'%s' cannot name a key: 1 to 64 of A-Z a-z 0-9 . _ - are allowed, but not the name %s"
+                    .formatted(name, ApiKeys.CONFIGURED_NAME));
+      };
+    }
+  }
+
+  @Command(
+      name = "list",
+      description =
+          "Lists the keys by name, with their rights and when they were made and revoked.",
+      sortOptions = false)
+  static final class ListAll extends OnKeys {
+
+    private static final DateTimeFormatter TIME =
+        DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'").withZone(ZoneOffset.UTC);
+
+    @Override
+    int work(ApiKeys keys, PrintWriter out) {
+      List<ApiKey> all = keys.list();
+      if (all.isEmpty()) {
+        out.println("There are no keys yet; make one with: kodama apikey create NAME");
+        return 0;
+      }
+      int width = all.stream().mapToInt(key -> key.name().length()).max().orElse(0);
+      for (ApiKey key : all) {
+        out.printf(
+            "%-" + width + "s  made %s%s%s%n",
+            key.name(),
+            TIME.format(key.createdAt()),
+            key.revokedAt().map(at -> ", revoked " + TIME.format(at)).orElse(""),
+            limits(key.rights()));
+      }
+      return 0;
+    }
+  }
+
+  /** What a key may do that was not made for everything. */
+  private static String limits(Set<Right> rights) {
+    return rights.size() == Right.values().length
+        ? ""
+        : rights.stream()
+            .map(right -> right.name().toLowerCase(Locale.ROOT))
+            .collect(Collectors.joining(",", ", only to ", ""));
+  }
+
+  @Command(name = "revoke", description = "Ends a key.", sortOptions = false)
+  static final class Revoke extends OnKeys {
+
+    @Parameters(paramLabel = "NAME", description = "of a key that is in use")
+    private String name = "";
+
+    @Override
+    int work(ApiKeys keys, PrintWriter out) throws StartFailure {
+      if (!keys.revoke(name)) {
+        throw new StartFailure("there is no key named " + name + " in use");
+      }
+      out.println(name + " is revoked");
+      return 0;
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package io.kodama.app.cli;
+
+import io.kodama.app.Installation;
+import io.kodama.app.backup.Backup;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.runtime.StartFailure;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Writes everything that a server has into one file, while it runs or not. */
+@Command(
+    name = "backup",
+    description = {
+      "Writes all that a server has into one file, while people chat: database, keys and files.",
+      "Bring it back with restore. Keep it as safe as the server: whoever has it can read all."
+    },
+    sortOptions = false)
+final class BackupCommand extends OnInstallation {
+
+  @Parameters(paramLabel = "FILE", description = "Such as /backup/kodama.tar.gz.")
+  private Path file = Path.of("");
+
+  @Override
+  int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
+    long bytes = Backup.write(config, file);
+    out.printf(
+        "Wrote %s (%,d MB before compression). It does not include the configuration.%n",
+        file, bytes / 1_000_000);
+    return 0;
+  }
+}

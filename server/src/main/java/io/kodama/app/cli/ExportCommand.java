@@ -1,0 +1,61 @@
+package io.kodama.app.cli;
+
+import io.kodama.app.Installation;
+import io.kodama.feature.importexport.Exports;
+import io.kodama.feature.importexport.exports.Exporter;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.runtime.StartFailure;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Takes along what people said. */
+@Command(
+    name = "export",
+    description = {
+      "Exports rooms with their users, messages and files to a zip, also while the server runs.",
+      "Passwords and other credentials are not exported; use the backup command for a full copy."
+    },
+    sortOptions = false)
+final class ExportCommand extends OnInstallation {
+
+  @Parameters(paramLabel = "FILE", description = "The zip; it must not be there yet.")
+  private Path file = Path.of("");
+
+  @Option(
+      names = "--format",
+      order = 1,
+      paramLabel = "kodama|mattermost|html",
+      description = {
+        "kodama: for the import command of another Kodama server.",
+        "mattermost: Mattermost's bulk import format. html: pages to read without a server.",
+        "Default: ${DEFAULT-VALUE}"
+      })
+  private Exporter.Kind kind = Exporter.Kind.KODAMA;
+
+  @Option(
+      names = "--room",
+      order = 1,
+      paramLabel = "NAME",
+      description = "Only this room, by its name or id; can be given again.")
+  private List<String> rooms = List.of();
+
+  @Option(
+      names = "--person",
+      order = 1,
+      paramLabel = "NAME",
+      description = "Only what this user can see: their rooms, without email addresses.")
+  private @Nullable String person;
+
+  @Override
+  int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
+    Exporter.Sum sum = Exports.run(installation, config, file, kind, rooms, person, this::tell);
+    sum.omitted().forEach(out::println);
+    out.printf("%s has %,d rooms with %,d messages%n", file, sum.rooms(), sum.messages());
+    return 0;
+  }
+}

@@ -1,0 +1,23 @@
+package io.kodama.app.cli;
+
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/** {@code --help}, for commands that have no version of their own. */
+final class HelpOption {
+
+  static void addTo(CommandSpec spec) {
+    spec.addMixin("help", CommandSpec.forAnnotatedObject(new HelpOption()));
+  }
+
+  @Option(
+      names = {"-h", "--help"},
+      order = 2,
+      usageHelp = true,
+      description = "Shows this text.")
+  private boolean asked;
+
+  boolean asked() {
+    return asked;
+  }
+}

@@ -1,0 +1,87 @@
+package io.kodama.app.cli;
+
+import io.kodama.app.HistoryCheck;
+import io.kodama.app.HistoryMove;
+import io.kodama.app.Installation;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.runtime.StartFailure;
+import java.io.PrintWriter;
+import java.util.Objects;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Looks after where messages lie, while the servers run or not. */
+@Command(
+    name = "history",
+    description = "Looks after where messages lie.",
+    subcommands = {HistoryCommand.Move.class, HistoryCommand.Check.class})
+final class HistoryCommand implements Runnable {
+
+  @Spec private @Nullable CommandSpec spec;
+
+  @Override
+  public void run() {
+    throw new ParameterException(
+        Objects.requireNonNull(spec).commandLine(), "Say what to do: move or check.");
+  }
+
+  private enum Place {
+    CASSANDRA,
+    POSTGRES
+  }
+
+  @Command(
+      name = "move",
+      description = {
+        "Moves the messages from PostgreSQL to cassandra.nodes, or back, and" + " compares.",
+        "People go on; it can be repeated, and undone by moving the other way."
+      },
+      sortOptions = false)
+  static final class Move extends OnInstallation {
+
+    @Option(
+        names = "--to",
+        order = 1,
+        required = true,
+        paramLabel = "cassandra|postgres",
+        description = "Where the messages are to be.")
+    private Place to = Place.CASSANDRA;
+
+    @Override
+    int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
+      boolean isWhole = HistoryMove.run(installation, config, to == Place.CASSANDRA, lines(out));
+      return isWhole ? 0 : 1;
+    }
+  }
+
+  @Command(
+      name = "check",
+      description = {
+        "Looks whether every message is in PostgreSQL or in cassandra.nodes, and names those that"
+            + " are in neither.",
+        "For after a restore, or the loss of disks. People go on."
+      },
+      sortOptions = false)
+  static final class Check extends OnInstallation {
+
+    @Option(
+        names = "--give-up",
+        order = 1,
+        paramLabel = "COUNT",
+        description =
+            "Has them count as deleted, for good, if they are exactly so many. Their rooms can"
+                + " then be read again.")
+    private @Nullable Long giveUp;
+
+    @Override
+    int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
+      OptionalLong count = giveUp == null ? OptionalLong.empty() : OptionalLong.of(giveUp);
+      return HistoryCheck.run(installation, config, count, lines(out)) ? 0 : 1;
+    }
+  }
+}

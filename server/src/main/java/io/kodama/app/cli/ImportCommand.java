@@ -1,0 +1,113 @@
+package io.kodama.app.cli;
+
+import io.kodama.app.Installation;
+import io.kodama.feature.importexport.Imports;
+import io.kodama.feature.importexport.imports.Fetcher;
+import io.kodama.feature.importexport.imports.Report;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.runtime.StartFailure;
+import java.io.BufferedReader;
+import java.io.Console;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Moves in from another chat. */
+@Command(
+    name = "import",
+    description = {
+      "Imports users, rooms and messages from Kodama, Slack, Mattermost, LINE or a user list.",
+      "The format is detected from the content. The server can keep running; nobody is notified.",
+      "Running it again imports only what is new. Exits with 1 if nothing is recognized or a record fails."
+    },
+    sortOptions = false)
+final class ImportCommand extends OnInstallation {
+
+  @Parameters(paramLabel = "FILE", description = "What another chat let somebody take along.")
+  private Path file = Path.of("");
+
+  @Option(
+      names = "--dry-run",
+      order = 1,
+      description = "Says what would come, and changes nothing.")
+  private boolean isTrial;
+
+  @Option(
+      names = "--map",
+      order = 1,
+      paramLabel = "people.csv",
+      description = {
+        "Who is who: a dry run writes the list, and the import takes the accounts from its last column.",
+        "People are found by their e-mail address without it, and never by a name alone."
+      })
+  private @Nullable Path people;
+
+  @Option(
+      names = "--time-zone",
+      order = 1,
+      paramLabel = "ZONE",
+      description = "Of times in a file that names none. Default: ${DEFAULT-VALUE}")
+  private ZoneId zone = ZoneId.of("Asia/Tokyo");
+
+  @Option(
+      names = "--files-from",
+      order = 1,
+      paramLabel = "HOST",
+      description = {
+        "Fetches the files that the export only names from this server, such as slack.com, and asks",
+        "for the token that it wants. The token is not kept."
+      })
+  private @Nullable String host;
+
+  @Override
+  int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
+    Fetcher fetcher = host == null ? Fetcher.NONE : new Fetcher(host, isTrial ? "" : token(host));
+    Report report =
+        Imports.run(
+            installation.stores(),
+            installation.ids(),
+            config,
+            file,
+            zone,
+            fetcher,
+            people,
+            isTrial,
+            this::tell,
+            out::println);
+    if (!report.named().isEmpty()) {
+      out.println();
+    }
+    if (!report.notes().isEmpty()) {
+      report.notes().forEach(out::println);
+      out.println();
+    }
+    report.lines().forEach(out::println);
+    if (isTrial) {
+      out.println("Nothing was changed.");
+    }
+    return report.isWhole() ? 0 : 1;
+  }
+
+  private static String token(String host) throws StartFailure {
+    // Java 25 has none again where nobody types.
+    Optional<Console> terminal = Optional.ofNullable(System.console()).filter(Console::isTerminal);
+    if (terminal.isPresent()) {
+      return String.valueOf(terminal.get().readPassword("Token for %s: ", host));
+    }
+    try {
+      String line =
+          new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
+      return line == null ? "" : line.strip();
+    } catch (IOException e) {
+      throw new StartFailure("the token cannot be read: " + e, e);
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package io.kodama.app.cli;
+
+import io.kodama.platform.config.ConfigException;
+import io.kodama.platform.config.LogFormat;
+import io.kodama.platform.runtime.CarrierThreads;
+import io.kodama.platform.runtime.HostLookup;
+import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.Version;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/**
+ * The command line. Exits with 0 on success, with 1 and one sentence of what is wrong and how to
+ * mend it, with 2 when the command line itself is wrong.
+ */
+@Command(
+    name = "kodama",
+    description = "A real-time chat server that you host yourself.",
+    subcommands = {
+      RunCommand.class,
+      MigrateCommand.class,
+      CheckConfigCommand.class,
+      ApiKeyCommand.class,
+      KeysCommand.class,
+      UserCommand.class,
+      SearchCommand.class,
+      TeamCommand.class,
+      InviteCommand.class,
+      FilesCommand.class,
+      HistoryCommand.class,
+      MoveCommand.class,
+      ImportCommand.class,
+      ExportCommand.class,
+      BackupCommand.class,
+      RestoreCommand.class
+    },
+    mixinStandardHelpOptions = true,
+    versionProvider = Main.ProductVersion.class)
+public final class Main implements Runnable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Main.class);
+
+  @Spec private @Nullable CommandSpec spec;
+
+  private Main() {}
+
+  /** What {@code --version} shows. */
+  static final class ProductVersion implements IVersionProvider {
+
+    @Override
+    public String[] getVersion() {
+      return new String[] {"kodama " + Version.text()};
+    }
+  }
+
+  public static void main(String[] args) {
+    CarrierThreads.prepare(System.getProperties());
+    HostLookup.forgetUnknownHostsSoon();
+    Logging.configure(LogFormat.TEXT); // until the configuration says otherwise
+    System.exit(commandLine().execute(args));
+  }
+
+  /** The whole command line, for a test that looks at what it writes. */
+  public static CommandLine commandLine() {
+    CommandLine line = new CommandLine(new Main());
+    for (CommandLine command : line.getSubcommands().values()) {
+      HelpOption.addTo(command.getCommandSpec());
+      if (command.getCommand() instanceof RunCommand) {
+        ConfigFlags.addTo(command.getCommandSpec());
+      }
+      if (command.getCommand() instanceof BackupCommand
+          || command.getCommand() instanceof MoveCommand
+          || command.getCommand() instanceof ImportCommand
+          || command.getCommand() instanceof ExportCommand
+          || command.getCommand() instanceof RestoreCommand) {
+        ConfigFlags.addPlaceTo(command.getCommandSpec());
+      }
+      if (command.getCommand() instanceof MigrateCommand) {
+        ConfigFlags.addHiddenTo(command.getCommandSpec());
+      }
+      for (CommandLine keys : command.getSubcommands().values()) {
+        HelpOption.addTo(keys.getCommandSpec());
+        ConfigFlags.addPlaceTo(keys.getCommandSpec());
+      }
+    }
+    line.setCaseInsensitiveEnumValuesAllowed(true);
+    line.setExecutionExceptionHandler(
+        (failure, command, parsed) -> tell(failure, command.getErr()));
+    return line;
+  }
+
+  private static int tell(Exception failure, PrintWriter err) {
+    List<String> sentences =
+        switch (failure) {
+          case StartFailure known -> List.of(String.valueOf(known.getMessage()));
+          case ConfigException settings -> settings.problems();
+          default -> List.of();
+        };
+    if (Logging.isJson()) {
+      sentences.forEach(LOG::error);
+    } else {
+      sentences.forEach(err::println);
+    }
+    if (sentences.isEmpty()) {
+      LOG.atError().setCause(failure).log("this should not have happened");
+    }
+    err.flush();
+    return 1;
+  }
+
+  @Override
+  public void run() {
+    CommandLine line = Objects.requireNonNull(spec).commandLine();
+    throw new ParameterException(line, "What should it do?");
+  }
+}

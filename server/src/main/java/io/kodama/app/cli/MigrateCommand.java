@@ -1,0 +1,44 @@
+package io.kodama.app.cli;
+
+import io.kodama.core.feature.Stores;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.runtime.StartFailure;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/**
+ * Brings a cluster's schema up to date as the user that owns it, so that servers can run as one
+ * that may only change rows.
+ */
+@Command(
+    name = "migrate",
+    description = {
+      "Brings the schema of a cluster's database up to date, and ends.",
+      "Run it as the user that owns the schema (KODAMA_DB_USER); servers started meanwhile wait for it."
+    },
+    sortOptions = false)
+final class MigrateCommand implements Callable<Integer> {
+
+  /** A database may be starting together with this. */
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  @Spec private @Nullable CommandSpec spec;
+
+  @Override
+  public Integer call() throws StartFailure {
+    var line = Objects.requireNonNull(spec).commandLine();
+    Config config = ConfigFlags.load(line.getParseResult(), System.getenv());
+    if (config.db().isEmpty()) {
+      throw new StartFailure("db.url: an embedded server looks after its own database");
+    }
+    Stores.open(config.db().get(), PATIENCE, Stores.NO_IDS).close();
+    line.getOut().println("The schema is up to date.");
+    line.getOut().flush();
+    return 0;
+  }
+}

@@ -1,0 +1,63 @@
+package io.kodama.app.cli;
+
+import io.kodama.app.Installation;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.runtime.StartFailure;
+import java.io.PrintWriter;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** A command that looks after an installation, whether its servers run or not. */
+abstract class OnInstallation implements Callable<Integer> {
+
+  /** Exit code of a command that found done what it was to do, so that scripts can repeat it. */
+  static final int DONE_BEFORE = 3;
+
+  @Spec private @Nullable CommandSpec spec;
+
+  /** Returns the exit code. */
+  abstract int work(Installation installation, Config config, PrintWriter out) throws StartFailure;
+
+  @Override
+  public final Integer call() throws StartFailure {
+    var line = Objects.requireNonNull(spec).commandLine();
+    Config config = ConfigFlags.load(line.getParseResult(), System.getenv());
+    try (Installation installation = Installation.open(config)) {
+      return work(installation, config, line.getOut());
+    } finally {
+      line.getOut().flush();
+    }
+  }
+
+  /** Shows each line at once, for work that takes long. */
+  static Consumer<String> lines(PrintWriter out) {
+    return line -> {
+      out.println(line);
+      out.flush();
+    };
+  }
+
+  /** Tells, beside what scripts read. */
+  final void tell(String sentence) {
+    PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
+    err.println(sentence);
+    err.flush();
+  }
+
+  /**
+   * Returns a link to a page of the web app. Warns on standard error if other machines may be
+   * unable to open it.
+   */
+  final String link(Config config, String path) {
+    if (CommandLinks.publicAddress(config.http()).isEmpty()) {
+      tell(
+          "warning: http.public-url is not set, so this link may work only on this machine. Set it"
+              + " to the address that users open, or replace the beginning of the link.");
+    }
+    return CommandLinks.address(config.http()) + path;
+  }
+}

@@ -1,0 +1,59 @@
+package io.kodama.app.cli;
+
+import io.kodama.app.Installation;
+import io.kodama.app.backup.Restoration;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.SystemdService;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
+
+/** Brings back what backup wrote, and opens its database to see that it is whole. */
+@Command(
+    name = "restore",
+    description = {
+      "Brings back what backup wrote, where there is no server's data yet, and sees that it is"
+          + " whole.",
+      "Then start the server there."
+    },
+    sortOptions = false)
+final class RestoreCommand implements Callable<Integer> {
+
+  @Spec private @Nullable CommandSpec spec;
+
+  @Parameters(paramLabel = "FILE", description = "What backup wrote.")
+  private Path file = Path.of("");
+
+  @Override
+  public Integer call() throws StartFailure {
+    var line = Objects.requireNonNull(spec).commandLine();
+    PrintWriter out = line.getOut();
+    Config config = ConfigFlags.load(line.getParseResult(), System.getenv());
+    Restoration.unpack(config, file);
+    try (Installation installation = Installation.open(config)) {
+      out.printf(
+          "Restored %,d messages to %s. %s%n",
+          installation.stores().rooms().totals().messages(),
+          config.dataDir(),
+          nextStep(line.getParseResult(), config));
+    }
+    out.flush();
+    return 0;
+  }
+
+  private static String nextStep(ParseResult parsed, Config config) {
+    boolean isElsewhere = parsed.hasMatchedOption("--data") || parsed.hasMatchedOption("--config");
+    return SystemdService.ofPackage()
+        .filter(_ -> !isElsewhere)
+        .map(service -> "Start the server: sudo systemctl start " + service)
+        .orElse("Start the server with --data " + config.dataDir());
+  }
+}

@@ -1,0 +1,132 @@
+package io.kodama.app.cli;
+
+import io.kodama.app.Server;
+import io.kodama.app.demo.DemoChat;
+import io.kodama.app.demo.DemoScript;
+import io.kodama.app.demo.DemoSettings;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.runtime.CarrierThreads;
+import io.kodama.platform.runtime.DataDisk;
+import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.runtime.SystemdService;
+import io.kodama.platform.runtime.Version;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
+
+/** Runs the server until it is told to stop. */
+@Command(
+    name = "run",
+    description = {
+      "Runs the server until Ctrl-C or SIGTERM.",
+      "Without any option the whole chat runs in this one process, with a database of its own."
+    },
+    footer = {
+      "",
+      "Every setting of docs/configuration.md is a flag too (--gateway.drain=5s),",
+      "and an environment variable (KODAMA_GATEWAY_DRAIN=5s)."
+    },
+    sortOptions = false)
+final class RunCommand implements Callable<Integer> {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
+
+  @Option(
+      names = "--demo",
+      order = 1,
+      description = {
+        "Shows a few users and conversations to look at, in a data folder of its own and to this",
+        "machine only, unless --data and --host say otherwise."
+      })
+  private boolean demo;
+
+  @Spec private @Nullable CommandSpec spec;
+
+  @Override
+  public Integer call() throws Exception {
+    HangUp hangUp = HangUp.caught();
+    var line = Objects.requireNonNull(spec).commandLine();
+    ParseResult parsed = line.getParseResult();
+    Config config =
+        demo
+            ? ConfigFlags.loadForDemo(parsed, System.getenv())
+            : ConfigFlags.load(parsed, System.getenv());
+    if (demo && !config.roles().contains(ServerRole.API)) {
+      throw new StartFailure("--demo needs the role api in this process");
+    }
+    Server server = demo ? Server.startForDemo(config) : Server.start(config);
+    List<User> people = demo ? addDemo(server) : List.of();
+    Shutdown.onSignal(server, config.gateway().drain());
+    hangUp.then(server::reload);
+    introduce(config);
+    announce(config, server, people);
+    CarrierThreads.settle();
+    new CountDownLatch(1).await();
+    return 0;
+  }
+
+  private static List<User> addDemo(Server server) throws StartFailure {
+    try {
+      return server.demo().orElseThrow().add(DemoScript.STUDIO);
+    } catch (StartFailure | RuntimeException e) {
+      server.close();
+      throw e;
+    }
+  }
+
+  /** What an administrator asks of a log first. */
+  private static void introduce(Config config) {
+    LOG.info(
+        "Kodama {}, data in {}, {}",
+        Version.text(),
+        config.dataDir().toAbsolutePath().normalize(),
+        DataDisk.of(config.dataDir()).free());
+  }
+
+  private static void announce(Config config, Server server, List<User> demoUsers) {
+    Logging.ANNOUNCEMENTS.info("Kodama is ready at {}", server.url());
+    if (config.roles().size() < ServerRole.values().length) {
+      String roles =
+          config.roles().stream()
+              .map(role -> role.name().toLowerCase(Locale.ROOT))
+              .collect(Collectors.joining(", "));
+      Logging.ANNOUNCEMENTS.info("This process, {}, has the roles: {}", config.serverName(), roles);
+    }
+    if (!demoUsers.isEmpty()) {
+      announceDemo(config, demoUsers);
+    }
+    if (SystemdService.isThisProcess()) {
+      Logging.ANNOUNCEMENTS.info(
+          CommandLinks.publicAddress(config.http())
+              .map(address -> "Users open it at " + address)
+              .orElse("Set http.public-url to the address that users open from other machines"));
+    } else {
+      Logging.ANNOUNCEMENTS.info("Stop it with Ctrl-C");
+    }
+  }
+
+  private static void announceDemo(Config config, List<User> users) {
+    String names =
+        users.stream()
+            .map(user -> user.username() + (user.admin() ? " (administrator)" : ""))
+            .collect(Collectors.joining(", "));
+    Logging.ANNOUNCEMENTS.info("Sign in as {}; the password is {}", names, DemoChat.PASSWORD);
+    Logging.ANNOUNCEMENTS.info(
+        DemoSettings.isForThisMachine(config)
+            ? "Only this machine reaches the demo; --host 0.0.0.0 lets others try it too"
+            : "Others reach the demo too, and everybody knows this password: keep nothing of yours in it");
+  }
+}

@@ -1,0 +1,142 @@
+package io.kodama.app.cli;
+
+import io.kodama.app.Installation;
+import io.kodama.core.auth.TeamRules;
+import io.kodama.core.store.Actor;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.config.ConfigSources;
+import io.kodama.platform.config.TeamChoices;
+import io.kodama.platform.config.TeamConfig;
+import io.kodama.platform.runtime.StartFailure;
+import java.io.PrintWriter;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Shows and changes what holds for everybody, while the server runs or not. */
+@Command(
+    name = "team",
+    description = "What the team is called, who may join it, and what else holds for everybody.",
+    subcommands = {TeamCommand.Show.class, TeamCommand.Set.class})
+final class TeamCommand implements Runnable {
+
+  /** What each is called in a file of settings. */
+  private static final Map<String, String> KEYS = keys();
+
+  @Spec private @Nullable CommandSpec spec;
+
+  private static Map<String, String> keys() {
+    Map<String, String> keys = new LinkedHashMap<>();
+    for (String name : new String[] {"name", "registration", "invites", "emoji", "edit-window"}) {
+      keys.put(name, "team." + name);
+    }
+    keys.put("max-file-size", "files.max-size");
+    keys.put("file-quota", "files.quota");
+    keys.put("file-quota-per-person", "files.quota-per-person");
+    keys.put("retention-days", "team.retention-days");
+    keys.put("room-retention", "team.room-retention");
+    keys.put("email-domains", "team.email-domains");
+    return keys;
+  }
+
+  @Override
+  public void run() {
+    throw new ParameterException(
+        Objects.requireNonNull(spec).commandLine(), "Say what to do: show or set.");
+  }
+
+  private static TeamRules rules(Installation installation, Config config) {
+    return new TeamRules(installation.stores().settings(), config.team(), InstantSource.system());
+  }
+
+  /** One a line, for scripts. */
+  private static int show(TeamConfig now, PrintWriter out) {
+    out.println("name=" + now.name());
+    out.println("registration=" + word(now.registration()));
+    out.println("invites=" + word(now.invites()));
+    out.println("emoji=" + word(now.emoji()));
+    out.println("edit-window=" + now.editWindow().toSeconds() + "s");
+    out.println("max-file-size=" + now.maxFileSize());
+    out.println("file-quota=" + now.fileQuota());
+    out.println("file-quota-per-person=" + now.fileQuotaPerPerson());
+    out.println("retention-days=" + now.retentionDays());
+    out.println("room-retention=" + word(now.roomRetention()));
+    out.println(
+        "email-domains="
+            + (now.emailDomains().isEmpty() ? "*" : String.join(",", now.emailDomains())));
+    return 0;
+  }
+
+  private static String word(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT);
+  }
+
+  @Command(
+      name = "show",
+      description = "Prints what holds now, as NAME=VALUE.",
+      sortOptions = false)
+  static final class Show extends OnInstallation {
+
+    @Override
+    int work(Installation installation, Config config, PrintWriter out) {
+      return show(rules(installation, config).now(), out);
+    }
+  }
+
+  @Command(
+      name = "set",
+      description = {
+        "Changes what is named, and prints what holds then.",
+        "Running servers keep to it at once."
+      },
+      sortOptions = false)
+  static final class Set extends OnInstallation {
+
+    @Parameters(
+        arity = "1..*",
+        paramLabel = "NAME=VALUE",
+        description = {
+          "name=TEXT  registration=open|invite|closed  invites=members|admins",
+          "emoji=members|admins  edit-window=1h (0s: always)  max-file-size=100MiB",
+          "file-quota=500GiB  file-quota-per-person=5GiB (0: any number of bytes)",
+          "retention-days=365 (0: messages are kept for good)  room-retention=admins|owners",
+          "email-domains=example.com,example.org (*: any; only where e-mail is set up)"
+        })
+    private Map<String, String> choices = new LinkedHashMap<>();
+
+    @Override
+    int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
+      Map<String, String> settings = new LinkedHashMap<>();
+      for (Map.Entry<String, String> choice : choices.entrySet()) {
+        String key = KEYS.get(choice.getKey());
+        if (key == null) {
+          throw new StartFailure(
+              "there is no setting %s; there are %s"
+                  .formatted(choice.getKey(), String.join(", ", KEYS.keySet())));
+        }
+        settings.put(key, choice.getValue());
+      }
+      TeamChoices wanted = new ConfigSources().flags(settings).loadTeam();
+      if (config.mail().isEmpty() && wanted.emailDomains().filter(d -> !d.isEmpty()).isPresent()) {
+        throw new StartFailure(
+            "email-domains needs a mail server (mail.host), as addresses are proved by a letter");
+      }
+      TeamRules rules = rules(installation, config);
+      rules.change(wanted, Actor.OPERATOR);
+      TeamConfig now = rules.now();
+      if (!now.with(wanted).equals(now)) {
+        throw new StartFailure(
+            "the configuration of the server says otherwise, and holds: change it there");
+      }
+      return show(now, out);
+    }
+  }
+}

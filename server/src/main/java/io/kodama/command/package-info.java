@@ -1,8 +1,0 @@
-/**
- * The command line: {@link io.kodama.command.Main} is where the process begins, and each command is
- * a class. Also what a process has besides a server: its log, its signals, its exit status.
- */
-@NullMarked
-package io.kodama.command;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,242 @@
+package io.kodama.core.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.kodama.app.ApiPorts;
+import io.kodama.core.rest.Caller;
+import io.kodama.core.room.MemberStateStore;
+import io.kodama.core.room.MemberStateStore.MemberState;
+import io.kodama.core.store.MessageStore;
+import io.kodama.core.store.PageRange;
+import io.kodama.core.store.Profile;
+import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.RoomStore.Member;
+import io.kodama.core.store.RoomStore.Membership;
+import io.kodama.core.store.RoomStore.RoomSummary;
+import io.kodama.core.store.Selection;
+import io.kodama.core.user.ProfileStore;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.model.EventsFrom;
+import io.kodama.model.Message;
+import io.kodama.model.Role;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Rooms and users as members see them. */
+public final class RoomViews {
+
+  private final UserStore users;
+  private final ProfileStore profiles;
+  private final RoomStore rooms;
+  private final MessageStore messages;
+  private final MemberStateStore states;
+
+  public RoomViews(ApiPorts ports) {
+    this.users = ports.users();
+    this.profiles = ports.profiles();
+    this.rooms = ports.rooms();
+    this.messages = ports.messages();
+    this.states = ports.memberStates();
+  }
+
+  /**
+   * A room in an answer.
+   *
+   * @param role null for who is not a member of this channel
+   * @param archived whether it is only there to be read
+   * @param eventsFrom who publishes live events there
+   * @param peer the other one in a direct room
+   * @param state null if the caller is not a member
+   */
+  public record RoomView(
+      RoomId roomId,
+      RoomType roomType,
+      @Nullable String name,
+      int membersCount,
+      long lastSeq,
+      long lastRev,
+      long readSeq,
+      long unread,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Message lastMessage,
+      @Nullable Role role,
+      Instant createdAt,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean archived,
+      EventsFrom eventsFrom,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UserView peer,
+      @JsonUnwrapped @Nullable MemberStateView state) {
+
+    private RoomView withoutMessages() {
+      return new RoomView(
+          roomId,
+          roomType,
+          name,
+          membersCount,
+          lastSeq,
+          lastRev,
+          readSeq,
+          unread,
+          null,
+          role,
+          createdAt,
+          archived,
+          eventsFrom,
+          peer,
+          null);
+    }
+  }
+
+  /**
+   * A user as others see them.
+   *
+   * @param former true for somebody who was removed; else null
+   * @param profile its fields are the user's
+   */
+  public record UserView(
+      UserId userId,
+      String username,
+      String displayName,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean former,
+      @JsonUnwrapped Profile profile) {
+
+    public static UserView of(User user) {
+      return of(user, Profile.EMPTY);
+    }
+
+    static UserView of(User user, Profile profile) {
+      return new UserView(
+          user.userId(),
+          user.username(),
+          user.displayName(),
+          user.isFormer() ? true : null,
+          profile);
+    }
+  }
+
+  /** Users as others see them, in the order given. */
+  public List<UserView> users(List<User> some) {
+    Map<UserId, Profile> known = profiles.profiles(some.stream().map(User::userId).toList());
+    return some.stream()
+        .map(user -> UserView.of(user, known.getOrDefault(user.userId(), Profile.EMPTY)))
+        .toList();
+  }
+
+  /** A page of the caller's rooms; the peers of all direct ones are read at once. */
+  public List<RoomView> page(UserId caller, List<RoomSummary> summaries) {
+    List<UserId> peerIds =
+        summaries.stream()
+            .map(RoomSummary::directPeer)
+            .filter(Objects::nonNull)
+            .distinct()
+            .toList();
+    Map<UserId, UserView> peers = new HashMap<>();
+    if (!peerIds.isEmpty()) {
+      users(users.findAll(peerIds)).forEach(peer -> peers.put(peer.userId(), peer));
+    }
+    List<RoomId> roomIds = summaries.stream().map(summary -> summary.room().roomId()).toList();
+    Map<RoomId, EventsFrom> publishers = rooms.publishers(roomIds);
+    Map<RoomId, MemberState> state = states.states(caller, roomIds);
+    return summaries.stream()
+        .map(
+            room ->
+                view(
+                    room.room(),
+                    publishers.getOrDefault(
+                        room.room().roomId(), EventsFrom.usual(room.room().type())),
+                    room.role(),
+                    room.readSeq(),
+                    room.unread(),
+                    room.lastMessage(),
+                    room.directPeer() == null ? null : peers.get(room.directPeer()),
+                    state.get(room.room().roomId())))
+        .toList();
+  }
+
+  /**
+   * One room, in the response to a change. Without the read right it has no last message and no
+   * unread state.
+   */
+  public RoomView afterChange(Membership place, Caller.Person caller) {
+    RoomView view = of(place);
+    return caller.mayRead() ? view : view.withoutMessages();
+  }
+
+  /** One room, for a member. */
+  public RoomView of(Membership place) {
+    Room room = place.room();
+    Message last = room.lastSeq() == 0 ? null : lastShown(room);
+    UserView peer = room.type() == RoomType.DIRECT ? peer(room.roomId(), place.userId()) : null;
+    MemberState state = states.states(place.userId(), List.of(room.roomId())).get(room.roomId());
+    return view(
+        room,
+        rooms.publishers(room),
+        place.role(),
+        place.readSeq(),
+        place.unread(),
+        last,
+        peer,
+        state);
+  }
+
+  private @Nullable Message lastShown(Room room) {
+    List<Message> last = messages.run(room.roomId(), room.lastSeq(), room.lastSeq(), 1);
+    if (!last.isEmpty() && !last.getFirst().placement().isShown()) {
+      RoomHead known = new RoomHead(room.lastSeq(), room.lastRev());
+      last =
+          messages
+              .page(room.roomId(), new Selection.InRoom(), new PageRange.Newest(), 1, known)
+              .messages();
+    }
+    return last.isEmpty() ? null : last.getFirst();
+  }
+
+  /** One channel, for somebody who is not a member. */
+  public RoomView ofChannel(Room channel) {
+    return view(channel, rooms.publishers(channel), null, 0, 0, null, null, null);
+  }
+
+  private @Nullable UserView peer(RoomId room, UserId self) {
+    for (Member member : rooms.members(room, null, 2).items()) {
+      if (!member.userId().equals(self)) {
+        return users(users.findAll(List.of(member.userId()))).getFirst();
+      }
+    }
+    return null;
+  }
+
+  private static RoomView view(
+      Room room,
+      EventsFrom eventsFrom,
+      @Nullable Role role,
+      long readSeq,
+      long unread,
+      @Nullable Message lastMessage,
+      @Nullable UserView peer,
+      @Nullable MemberState state) {
+    return new RoomView(
+        room.roomId(),
+        room.type(),
+        room.name(),
+        room.membersCount(),
+        room.lastSeq(),
+        room.lastRev(),
+        readSeq,
+        unread,
+        lastMessage,
+        role,
+        room.createdAt(),
+        room.archived(),
+        eventsFrom,
+        peer,
+        MemberStateView.of(state));
+  }
+}

@@ -1,0 +1,165 @@
+package io.kodama.core.audit;
+
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Keyset;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Slice;
+import io.kodama.platform.db.Sql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What administrators did, who came and who was refused. What changes something is written by the
+ * transaction that changes it, in the other stores; only what changes nothing is added here.
+ */
+public final class AuditStore {
+
+  private static final Sql ENTRIES = Sql.of("audit", "entries");
+
+  /** Before and after all entries. */
+  private static final Instant FIRST = Instant.EPOCH;
+
+  private static final Instant LAST = Instant.parse("9999-01-01T00:00:00Z");
+
+  private final PostgresDatabase database;
+
+  public AuditStore(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  public void add(Actor actor, Action action, String target, Instant now) {
+    database.autocommit(
+        "add to the audit log",
+        connection -> {
+          new AuditLog(connection, actor, now).add(action, target);
+          return true;
+        });
+  }
+
+  /**
+   * The newest first.
+   *
+   * @throws UnknownCursorException when the cursor is none that an earlier page gave out
+   */
+  public Slice<Entry> page(Filter filter, @Nullable String cursor, int limit) {
+    long before = Keyset.before(cursor);
+    return Keyset.slice(
+        database.read(
+            "read the audit log",
+            connection -> {
+              try (Query statement = ENTRIES.on(connection)) {
+                UserId person = filter.person();
+                Instant since = filter.since();
+                Instant until = filter.until();
+                statement.set("before", before);
+                statement.set("since", since == null ? FIRST : since);
+                statement.set("until", until == null ? LAST : until);
+                statement.set("action", filter.action());
+                statement.setOrNull("person", person == null ? null : person.value());
+                statement.set("limit", limit + 1);
+                return statement.all(AuditStore::entry);
+              }
+            }),
+        limit,
+        Entry::number);
+  }
+
+  private static Entry entry(ResultSet row) throws SQLException {
+    Long user = Rows.longOrNull(row, 3);
+    return new Entry(
+        row.getLong(1),
+        Rows.instant(row, 2),
+        new Actor(user == null ? null : new UserId(user), row.getString(4), row.getString(7)),
+        row.getString(5),
+        row.getString(6),
+        row.getString(8));
+  }
+
+  /**
+   * What is wanted of the log.
+   *
+   * @param person what they did, and what was done to them; null for everybody
+   * @param action the wire's word; null for any
+   * @param since the first moment; null from the beginning
+   * @param until the first moment that is not wanted any more; null to the end
+   */
+  public record Filter(
+      @Nullable UserId person,
+      @Nullable String action,
+      @Nullable Instant since,
+      @Nullable Instant until) {
+
+    public static final Filter ALL = new Filter(null, null, null, null);
+  }
+
+  /** What was done; later versions may know more. */
+  public enum Action {
+    SETTINGS_CHANGED,
+    INVITE_MADE,
+    INVITE_ENDED,
+    USER_REGISTERED,
+    USER_CHANGED,
+    USER_DEACTIVATED,
+    USER_REACTIVATED,
+    USER_REMOVED,
+    ADMIN_NAMED,
+    ADMIN_ENDED,
+    RESET_MADE,
+    PASSWORD_RESET,
+    API_KEY_MADE,
+    API_KEY_REVOKED,
+    SIGN_IN_REFUSED,
+    IDENTITY_LINKED,
+    IDENTITY_REMOVED,
+    SECOND_STEP_ON,
+    SECOND_STEP_OFF,
+    RECOVERY_CODE_USED,
+    MAIL_REFUSED,
+    SIGN_IN_ENDED,
+    PASSKEY_ADDED,
+    PASSKEY_REMOVED,
+    RETENTION_CHANGED,
+    HOLD_MADE,
+    HOLD_RELEASED,
+    HOLD_EXPORTED,
+    DATA_EXPORTED,
+    ROOM_ARCHIVED,
+    ROOM_RESTORED,
+    ROOM_HANDED_OVER,
+    ROOM_DELETED,
+    WEBHOOK_MADE,
+    WEBHOOK_ENDED,
+    ASSISTANT_ADDED,
+    ASSISTANT_REMOVED,
+    LISTENER_ADDED,
+    LISTENER_CONFIRMED,
+    LISTENER_REMOVED,
+    ROOMS_EXPORTED,
+    BOT_ADDED,
+    BOT_CHANGED,
+    BOT_RENEWED,
+    BOT_REMOVED,
+    USER_CREATED,
+    IMPORT_STARTED,
+    TOKEN_ISSUED,
+    CREDENTIAL_REVOKED
+  }
+
+  /**
+   * @param action the wire's word
+   * @param target an id or a name; empty for the server itself
+   * @param detail for people to read
+   */
+  public record Entry(
+      long number,
+      Instant timestamp,
+      Actor actor,
+      String action,
+      String target,
+      @Nullable String detail) {}
+}

@@ -1,0 +1,231 @@
+package io.kodama.core.auth;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jwt.JWTClaimsSet;
+import io.kodama.core.store.Credential;
+import io.kodama.core.store.Standing;
+import io.kodama.core.user.TokenStore;
+import io.kodama.core.user.TokenStore.Right;
+import io.kodama.feature.integrations.bots.Bots;
+import io.kodama.model.DeviceId;
+import io.kodama.model.UserId;
+import java.text.ParseException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Date;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Access tokens: JWTs signed with HS256 (RFC 7518, 3.2) that carry who the caller is, so that no
+ * store is asked. The same processes sign and verify, so a pair of keys would protect nothing and
+ * cost a hundred times as much at every call; a file that has one is still good, with ES256.
+ * Claims: {@code sub} the user id, {@code device_id} when bound to a device, {@code sid} the
+ * session it belongs to or else {@code cred} the encoded {@link Credential}, {@code admin} and
+ * {@code bot} (a bot's rights) as they were then, {@code iat}, {@code exp}. Thread-safe; a
+ * verification takes some microseconds and blocks for nothing, but for the token of a bot, whom the
+ * store knows.
+ */
+public final class AccessTokens {
+
+  /** Longest text that is looked at; a token of ours has about 300 characters. */
+  private static final int MAX_CHARS = 2048;
+
+  private static final String DEVICE = "device_id";
+  private static final String ADMIN = "admin";
+  private static final String SIGN_IN = "sid";
+  private static final String CREDENTIAL = "cred";
+  private static final String BOT_RIGHTS = "bot";
+
+  private final SigningKeys keys;
+  private final Signatures signatures;
+  private final InstantSource clock;
+  private final Revocations revocations;
+  private final @Nullable Bots bots;
+
+  public AccessTokens(SigningKeys keys, Revocations revocations, InstantSource clock) {
+    this(keys, revocations, clock, null);
+  }
+
+  private AccessTokens(
+      SigningKeys keys, Revocations revocations, InstantSource clock, @Nullable Bots bots) {
+    this.keys = keys;
+    this.signatures = new Signatures(keys, JOSEObjectType.JWT);
+    this.clock = clock;
+    this.revocations = revocations;
+    this.bots = bots;
+  }
+
+  /** The same, which takes the tokens of bots too. */
+  public AccessTokens with(Bots programs) {
+    return new AccessTokens(keys, revocations, clock, programs);
+  }
+
+  /**
+   * A token that came of no sign-in, and lasts until it expires.
+   *
+   * @param device null for a token that is good for any device
+   * @param ttl how long it is good, from now; whole seconds
+   */
+  public String issue(UserId user, @Nullable DeviceId device, boolean admin, Duration ttl) {
+    return issue(user, device, 0, admin, ttl);
+  }
+
+  /** A token that ends with its sign-in. */
+  public String issue(
+      UserId user, @Nullable DeviceId device, long signInId, boolean admin, Duration ttl) {
+    JWTClaimsSet.Builder claims = claims(user, admin, ttl);
+    if (device != null) {
+      claims.claim(DEVICE, device.value());
+    }
+    if (signInId != 0) {
+      claims.claim(SIGN_IN, Long.toString(signInId));
+    }
+    return signatures.sign(claims.build());
+  }
+
+  /** A token that an administrator or an API key requested for a user. */
+  public String issue(Standing user, Credential credential, Duration ttl) {
+    JWTClaimsSet.Builder claims =
+        claims(user.userId(), user.admin(), ttl).claim(CREDENTIAL, credential.encode());
+    if (user.bot()) {
+      claims.claim(BOT_RIGHTS, user.rights().stream().map(Right::name).toList());
+    }
+    return signatures.sign(claims.build());
+  }
+
+  private JWTClaimsSet.Builder claims(UserId user, boolean admin, Duration ttl) {
+    Instant now = clock.instant();
+    return new JWTClaimsSet.Builder()
+        .subject(user.toString())
+        .claim(ADMIN, admin)
+        .issueTime(Date.from(now))
+        .expirationTime(Date.from(now.plus(ttl)));
+  }
+
+  /** Whose token this is. Never throws for what a caller sends. */
+  public Verified verify(String token) {
+    if (token.length() > MAX_CHARS) {
+      return new Verified.Invalid(Reason.MALFORMED);
+    }
+    if (bots != null && Bots.isToken(token)) {
+      return bots.verify(token);
+    }
+    try {
+      return read(signatures.verify(token));
+    } catch (ParseException | IllegalArgumentException e) {
+      return new Verified.Invalid(Reason.MALFORMED);
+    } catch (JOSEException e) {
+      return new Verified.Invalid(Reason.BAD_SIGNATURE);
+    }
+  }
+
+  private Verified read(JWTClaimsSet claims) throws ParseException {
+    Date expiry = claims.getExpirationTime();
+    String subject = claims.getSubject();
+    UserId user = subject == null ? null : UserId.parse(subject).orElse(null);
+    if (expiry == null || user == null) {
+      return new Verified.Invalid(Reason.MALFORMED);
+    }
+    Instant expiresAt = expiry.toInstant();
+    if (!clock.instant().isBefore(expiresAt)) {
+      return new Verified.Invalid(Reason.EXPIRED);
+    }
+    Credential credential = credential(user, claims);
+    if (revocations.isRevoked(credential) || revocations.has(user)) {
+      return new Verified.Invalid(Reason.REVOKED);
+    }
+    Standing standing = revocations.standing(user);
+    String device = claims.getStringClaim(DEVICE);
+    return new Verified.Valid(
+        user,
+        device == null ? null : new DeviceId(device),
+        credential,
+        standing == null ? Boolean.TRUE.equals(claims.getBooleanClaim(ADMIN)) : standing.admin(),
+        expiresAt,
+        botRights(standing, claims));
+  }
+
+  /** A token with neither claim is from an earlier release, and belongs to epoch 0. */
+  private static Credential credential(UserId user, JWTClaimsSet claims) throws ParseException {
+    String session = claims.getStringClaim(SIGN_IN);
+    if (session != null) {
+      return Credential.ofSession(user, Long.parseLong(session));
+    }
+    String encoded = claims.getStringClaim(CREDENTIAL);
+    return Credential.parse(encoded == null ? user.toString() : encoded);
+  }
+
+  private static @Nullable Set<Right> botRights(@Nullable Standing standing, JWTClaimsSet claims)
+      throws ParseException {
+    if (standing != null) {
+      return standing.bot() ? standing.rights() : null;
+    }
+    List<String> names = claims.getStringListClaim(BOT_RIGHTS);
+    return names == null ? null : names.stream().map(Right::valueOf).collect(Collectors.toSet());
+  }
+
+  /** See {@link Revocations#isRevoked}. */
+  public boolean isRevoked(Credential credential) {
+    return revocations.isRevoked(credential);
+  }
+
+  /** See {@link Revocations#refresh}. */
+  public void refreshRevocations() {
+    revocations.refresh();
+  }
+
+  /** Whether a user still has a right that they came with; a bot's can be taken away. Cheap. */
+  public boolean keeps(UserId user, Right right) {
+    Standing standing = revocations.standing(user);
+    return standing == null || standing.rights().contains(right);
+  }
+
+  /** For who is on the way in; signed with the same keys. */
+  public Tickets tickets(TokenStore store) {
+    return new Tickets(keys, store, clock);
+  }
+
+  /** Hears of every user whose tokens are good no more; on any thread, and must not block. */
+  public void onDeactivated(Consumer<UserId> listener) {
+    revocations.onDeactivated(listener);
+  }
+
+  /** Why a token is not good. */
+  public enum Reason {
+    MALFORMED,
+    BAD_SIGNATURE,
+    EXPIRED,
+    REVOKED
+  }
+
+  /** What a token says. */
+  public sealed interface Verified {
+
+    /**
+     * @param deviceId null when the token is good for any device
+     * @param botRights what a bot may do; null for a person
+     */
+    record Valid(
+        UserId userId,
+        @Nullable DeviceId deviceId,
+        Credential credential,
+        boolean admin,
+        Instant expiresAt,
+        @Nullable Set<Right> botRights)
+        implements Verified {
+
+      /** Whether a person may do it, or a bot that has the right. */
+      public boolean may(Right right) {
+        return botRights == null || botRights.contains(right);
+      }
+    }
+
+    record Invalid(Reason reason) implements Verified {}
+  }
+}

@@ -1,0 +1,91 @@
+package io.kodama.core.auth;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSSigner;
+import com.nimbusds.jose.JWSVerifier;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.crypto.ECDSAVerifier;
+import com.nimbusds.jose.crypto.MACSigner;
+import com.nimbusds.jose.crypto.MACVerifier;
+import com.nimbusds.jose.jwk.ECKey;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
+import java.text.ParseException;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Signs claims with the installation's keys and knows them again. Each kind of token has a type of
+ * its own in its header (RFC 8725, 3.11), so that none can pass for another. Thread-safe.
+ */
+final class Signatures {
+
+  private final JWSHeader header;
+  private final JWSSigner signer;
+  private final Map<String, Check> checks;
+
+  Signatures(SigningKeys keys, JOSEObjectType type) {
+    JWK signing = keys.signing();
+    this.header =
+        new JWSHeader.Builder(algorithm(signing)).type(type).keyID(signing.getKeyID()).build();
+    Map<String, Check> byId = new HashMap<>();
+    try {
+      this.signer =
+          signing instanceof ECKey pair
+              ? new ECDSASigner(pair)
+              : new MACSigner(signing.toOctetSequenceKey());
+      for (JWK key : keys.keys()) {
+        byId.put(key.getKeyID(), new Check(algorithm(key), verifier(key)));
+      }
+    } catch (JOSEException e) {
+      throw new IllegalArgumentException("a signing key cannot be used", e);
+    }
+    this.checks = Map.copyOf(byId);
+  }
+
+  /** What a token of a key must be signed with, and nothing else, whatever it says. */
+  private record Check(JWSAlgorithm algorithm, JWSVerifier verifier) {}
+
+  private static JWSAlgorithm algorithm(JWK key) {
+    return key instanceof ECKey ? JWSAlgorithm.ES256 : JWSAlgorithm.HS256;
+  }
+
+  private static JWSVerifier verifier(JWK key) throws JOSEException {
+    return key instanceof ECKey pair
+        ? new ECDSAVerifier(pair)
+        : new MACVerifier(key.toOctetSequenceKey());
+  }
+
+  String sign(JWTClaimsSet claims) {
+    SignedJWT token = new SignedJWT(header, claims);
+    try {
+      token.sign(signer);
+    } catch (JOSEException e) {
+      throw new IllegalStateException("signing a token failed", e);
+    }
+    return token.serialize();
+  }
+
+  /**
+   * What a token says that was signed here.
+   *
+   * @throws JOSEException when it was not, or is of another type
+   * @throws ParseException when it is no token at all
+   */
+  JWTClaimsSet verify(String token) throws JOSEException, ParseException {
+    SignedJWT jwt = SignedJWT.parse(token);
+    String keyId = jwt.getHeader().getKeyID();
+    Check check = keyId == null ? null : checks.get(keyId);
+    if (check == null
+        || !check.algorithm().equals(jwt.getHeader().getAlgorithm())
+        || !header.getType().equals(jwt.getHeader().getType())
+        || !jwt.verify(check.verifier())) {
+      throw new JOSEException("not signed here");
+    }
+    return jwt.getJWTClaimsSet();
+  }
+}

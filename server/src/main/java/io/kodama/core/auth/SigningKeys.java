@@ -1,0 +1,121 @@
+package io.kodama.core.auth;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.ECKey;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.KeyUse;
+import com.nimbusds.jose.jwk.OctetSequenceKey;
+import com.nimbusds.jose.jwk.gen.OctetSequenceKeyGenerator;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.text.ParseException;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * The keys of access tokens: a JWK set (RFC 7517) of secret keys in a file that only its owner may
+ * read. The first key signs, all verify; see {@link KeyRotation}.
+ *
+ * @param keys at least one, each with its own {@code kid}
+ */
+public record SigningKeys(List<JWK> keys) {
+
+  private static final int BITS = 256;
+
+  public SigningKeys {
+    keys = List.copyOf(keys);
+    if (keys.isEmpty()) {
+      throw new IllegalArgumentException("a key file needs at least one key");
+    }
+  }
+
+  /**
+   * Reads the file, after making it with one new key when there is none. Several processes may
+   * start at once: all end up with the same key, because a complete file is linked into place and
+   * only one link can be the first.
+   *
+   * @throws IOException when the file cannot be made or read, or holds something else
+   */
+  public static SigningKeys loadOrCreate(Path file) throws IOException {
+    if (!Files.exists(file)) {
+      create(file);
+    }
+    return load(file);
+  }
+
+  static SigningKeys load(Path file) throws IOException {
+    try {
+      return of(JWKSet.parse(Files.readString(file)), file);
+    } catch (ParseException e) {
+      throw new IOException(file + " is not a JWK set", e);
+    }
+  }
+
+  /** One new key that is kept nowhere. */
+  public static SigningKeys ephemeral() {
+    return new SigningKeys(List.of(newKey()));
+  }
+
+  JWK signing() {
+    return keys.getFirst();
+  }
+
+  /** Without the keys. */
+  @Override
+  public String toString() {
+    return "SigningKeys[" + keys.stream().map(JWK::getKeyID).toList() + "]";
+  }
+
+  private static SigningKeys of(JWKSet set, Path file) throws IOException {
+    List<JWK> usable =
+        set.getKeys().stream().filter(key -> key.getKeyID() != null && isUsable(key)).toList();
+    if (usable.isEmpty() || !usable.getFirst().isPrivate()) {
+      throw new IOException(
+          file + " needs a key of 256 bits (\"kty\":\"oct\") with \"kid\" that may sign");
+    }
+    return new SigningKeys(usable);
+  }
+
+  private static boolean isUsable(JWK key) {
+    return switch (key) {
+      case OctetSequenceKey secret -> secret.size() >= BITS;
+      case ECKey pair -> Curve.P_256.equals(pair.getCurve());
+      default -> false;
+    };
+  }
+
+  private static void create(Path file) throws IOException {
+    Path folder = file.toAbsolutePath().getParent();
+    if (folder != null) {
+      Files.createDirectories(folder);
+    }
+    Path draft = KeyFile.draft(file, List.of(newKey()));
+    try {
+      Files.createLink(file, draft);
+    } catch (FileAlreadyExistsException e) {
+      // Another process was first; its key is as good and is what everybody uses.
+      if (!Files.isRegularFile(file)) {
+        throw e;
+      }
+    } finally {
+      Files.deleteIfExists(draft);
+    }
+  }
+
+  static JWK newKey() {
+    try {
+      return new OctetSequenceKeyGenerator(BITS)
+          .keyUse(KeyUse.SIGNATURE)
+          .algorithm(JWSAlgorithm.HS256)
+          .keyID(UUID.randomUUID().toString())
+          .generate();
+    } catch (JOSEException e) {
+      throw new IllegalStateException("this Java runtime cannot make secret keys", e);
+    }
+  }
+}

@@ -1,0 +1,196 @@
+package io.kodama.core.delivery.memory;
+
+import io.kodama.core.delivery.Backlog;
+import io.kodama.core.delivery.Delivery;
+import io.kodama.core.delivery.DeliveryInbox;
+import io.kodama.core.delivery.Directive;
+import io.kodama.core.delivery.RoomChange;
+import io.kodama.core.delivery.RoomSignal;
+import io.kodama.core.delivery.StateChange;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Both sides of delivery for the one gateway of one process. Hints wait in a {@link Backlog};
+ * before the gateway opened it, nobody is there to miss any. All rooms' hints reach the gateway,
+ * subscribed or not.
+ */
+public final class MemoryDelivery implements Delivery, DeliveryInbox {
+
+  private static final long MAX_BYTES = 32L << 20;
+
+  /** About what a hint occupies besides the text in it. */
+  private static final long HINT_BYTES = 200;
+
+  private static final Duration CHANGE_BOUND = Duration.ofSeconds(2);
+
+  private final String gatewayId;
+  private final LongSupplier nanoTime;
+  private final BiConsumer<CompletableFuture<Void>, Duration> completeAfter;
+  private volatile @Nullable Backlog backlog;
+  private volatile boolean closed;
+
+  public MemoryDelivery(String gatewayId) {
+    this(
+        gatewayId,
+        System::nanoTime,
+        (future, delay) -> future.completeOnTimeout(null, delay.toMillis(), TimeUnit.MILLISECONDS));
+  }
+
+  /**
+   * @param completeAfter completes a future after a delay, unless it is complete by then
+   */
+  MemoryDelivery(
+      String gatewayId,
+      LongSupplier nanoTime,
+      BiConsumer<CompletableFuture<Void>, Duration> completeAfter) {
+    this.gatewayId = gatewayId;
+    this.nanoTime = nanoTime;
+    this.completeAfter = completeAfter;
+  }
+
+  private record Call(Consumer<Receiver> action, CompletableFuture<Void> done)
+      implements Backlog.Hint {
+
+    @Override
+    public void tell(Receiver receiver) {
+      try {
+        action.accept(receiver);
+        done.complete(null);
+      } catch (RuntimeException e) {
+        done.completeExceptionally(e);
+        throw e;
+      }
+    }
+
+    @Override
+    public void dropped() {
+      done.completeExceptionally(new IllegalStateException("delivery is closed"));
+    }
+  }
+
+  /** Done when it is in line; when the line is long, only when it was told, which slows writers. */
+  @Override
+  public CompletionStage<Void> committed(List<Message> messages, Instant committedAt) {
+    if (messages.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    List<Message> told = List.copyOf(messages);
+    long bytes = told.stream().mapToLong(m -> HINT_BYTES + 2L * m.content().length()).sum();
+    CompletableFuture<Void> done = call(bytes, receiver -> receiver.onMessages(told, committedAt));
+    Backlog line = backlog;
+    return line == null || line.isLong() || done.isCompletedExceptionally()
+        ? done
+        : CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public CompletionStage<Void> signal(RoomSignal signal) {
+    return call(HINT_BYTES, receiver -> receiver.onSignal(signal));
+  }
+
+  @Override
+  public CompletionStage<Void> changed(RoomChange change) {
+    Backlog open = backlog;
+    if (open == null && !closed) {
+      return CompletableFuture.completedFuture(null);
+    }
+    CompletableFuture<Void> applied = new CompletableFuture<>();
+    call(
+            HINT_BYTES,
+            receiver ->
+                receiver
+                    .onChange(change)
+                    .whenComplete(
+                        (done, failure) -> {
+                          if (failure != null && open != null) {
+                            open.lost();
+                          }
+                          applied.complete(null);
+                        }))
+        .exceptionally(
+            failure -> {
+              applied.completeExceptionally(failure);
+              return null;
+            });
+    completeAfter.accept(applied, CHANGE_BOUND);
+    return applied;
+  }
+
+  @Override
+  public CompletionStage<Void> stateChanged(StateChange change) {
+    return call(HINT_BYTES, receiver -> receiver.onStateChange(change));
+  }
+
+  @Override
+  public CompletionStage<Void> direct(String toGatewayId, Directive directive) {
+    return toGatewayId.equals(gatewayId)
+        ? call(HINT_BYTES, receiver -> receiver.onDirective(directive))
+        : CompletableFuture.completedFuture(null);
+  }
+
+  private CompletableFuture<Void> call(long bytes, Consumer<Receiver> action) {
+    Backlog open = backlog;
+    if (closed) {
+      return CompletableFuture.failedFuture(new IllegalStateException("delivery is closed"));
+    }
+    if (open == null) {
+      return CompletableFuture.completedFuture(null);
+    }
+    Call call = new Call(action, new CompletableFuture<>());
+    if (!open.offer(call, bytes)) {
+      call.done()
+          .completeExceptionally(
+              new IllegalStateException(closed ? "delivery is closed" : "delivery is full"));
+    }
+    return call.done();
+  }
+
+  @Override
+  public String gatewayId() {
+    return gatewayId;
+  }
+
+  @Override
+  public synchronized CompletionStage<Void> open(Receiver receiver) {
+    if (closed || backlog != null) {
+      return CompletableFuture.failedFuture(
+          new IllegalStateException(closed ? "delivery is closed" : "delivery is open already"));
+    }
+    backlog = Backlog.start(receiver, MAX_BYTES, nanoTime);
+    return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public CompletionStage<Void> subscribe(Collection<RoomId> rooms) {
+    return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public void unsubscribe(Collection<RoomId> rooms) {}
+
+  @Override
+  public boolean isReady() {
+    return !closed && backlog != null;
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    Backlog open = backlog;
+    if (open != null) {
+      open.close();
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package io.kodama.core.delivery.redis;
+
+import io.kodama.model.Attachment;
+import io.kodama.model.Button;
+import io.kodama.model.Mention;
+import io.kodama.model.Message;
+import io.kodama.model.Placement;
+import io.kodama.model.UserId;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What messages are besides their text. It follows their run, told in further runs that have no
+ * messages, with seven bytes each in the place of the room: servers of the version before pass over
+ * those, and take the messages for plain ones.
+ */
+final class Annex {
+
+  private static final int CHUNK_BYTES = 7;
+
+  /** Makes any seven bytes a room's id, which is greater than zero. */
+  private static final long MARK = 1L << 56;
+
+  private static final int HAS_QUOTE = 1;
+  private static final int HAS_THREAD = 2;
+  private static final int IN_ROOM = 4;
+  private static final int QUIET = 8;
+  private static final int HAS_FILES = 16;
+  private static final int HAS_BUTTONS = 32;
+
+  private final WireWriter read = new WireWriter(64);
+
+  /**
+   * Notes what a message is.
+   *
+   * @param place of the message in its run
+   */
+  static void write(WireWriter out, int place, Message message) {
+    Placement placement = message.placement();
+    Long quoteSeq = placement.quoteSeq();
+    Long threadSeq = placement.threadSeq();
+    out.varint(place + 1L)
+        .octet(
+            (quoteSeq == null ? 0 : HAS_QUOTE)
+                | (threadSeq == null ? 0 : HAS_THREAD)
+                | (placement.inRoom() ? IN_ROOM : 0)
+                | (placement.quiet() ? QUIET : 0)
+                | (message.files().isEmpty() ? 0 : HAS_FILES)
+                | (message.buttons().isEmpty() ? 0 : HAS_BUTTONS))
+        .varint(quoteSeq == null ? 0 : quoteSeq)
+        .varint(threadSeq == null ? 0 : threadSeq)
+        .varint(message.mentions().size());
+    for (Mention mention : message.mentions()) {
+      UserId user = mention.userId();
+      out.varint(mention.from()).varint(mention.to()).fixed(user == null ? 0 : user.value());
+    }
+    if (!message.files().isEmpty()) {
+      AnnexedFiles.write(out, message.files());
+    }
+    if (!message.buttons().isEmpty()) {
+      writeButtons(out, message.buttons());
+    }
+  }
+
+  private static void writeButtons(WireWriter out, List<Button> buttons) {
+    out.varint(buttons.size());
+    for (Button button : buttons) {
+      out.octet(button.styleNumber()).text(button.id()).text(button.label());
+    }
+  }
+
+  private static List<Button> readButtons(WireReader in) {
+    List<Button> buttons = new ArrayList<>();
+    for (long left = in.varint(); left > 0; left--) {
+      Button.Style style = Button.Style.of(in.octet());
+      String id = in.text();
+      buttons.add(new Button(id, in.text(), style));
+    }
+    return List.copyOf(buttons);
+  }
+
+  /** Puts what was noted behind a run. */
+  static void append(WireWriter run, WireWriter noted) {
+    byte[] bytes = noted.toBytes();
+    for (int from = 0; from < bytes.length; from += CHUNK_BYTES) {
+      long chunk = 0;
+      for (int i = from; i < from + CHUNK_BYTES; i++) {
+        chunk = chunk << 8 | (i < bytes.length ? bytes[i] & 0xFF : 0);
+      }
+      run.fixed(MARK | chunk).varint(0);
+    }
+  }
+
+  /** Takes what stands in the place of a room whose run has no messages. */
+  void add(long chunk) {
+    for (int shift = 8 * (CHUNK_BYTES - 1); shift >= 0; shift -= 8) {
+      read.octet((int) (chunk >>> shift) & 0xFF);
+    }
+  }
+
+  /** The messages of the run before, as they are. */
+  List<Message> complete(List<Message> run) {
+    if (read.size() == 0) {
+      return run;
+    }
+    List<Message> messages = new ArrayList<>(run);
+    WireReader in = new WireReader(read.toBytes());
+    while (in.hasMore()) {
+      int place = (int) in.varint() - 1;
+      if (place < 0) {
+        break; // the rest fills the last seven bytes
+      }
+      messages.set(place, message(messages.get(place), in));
+    }
+    return messages;
+  }
+
+  private static Message message(Message message, WireReader in) {
+    int flags = in.octet();
+    long quoteSeq = in.varint();
+    long threadSeq = in.varint();
+    List<Mention> mentions = new ArrayList<>();
+    for (long left = in.varint(); left > 0; left--) {
+      int from = (int) in.varint();
+      int to = (int) in.varint();
+      long user = in.fixed();
+      mentions.add(new Mention(from, to, user == 0 ? null : new UserId(user)));
+    }
+    List<Attachment> files = (flags & HAS_FILES) == 0 ? List.of() : AnnexedFiles.read(in);
+    List<Button> buttons = (flags & HAS_BUTTONS) == 0 ? List.of() : readButtons(in);
+    return message
+        .with(
+            new Placement(
+                (flags & HAS_QUOTE) == 0 ? null : quoteSeq,
+                (flags & HAS_THREAD) == 0 ? null : threadSeq,
+                (flags & IN_ROOM) != 0,
+                (flags & QUIET) != 0),
+            List.copyOf(mentions))
+        .with(files)
+        .withButtons(buttons);
+  }
+}

@@ -1,0 +1,44 @@
+package io.kodama.core.delivery.redis;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an item of an envelope tells. A code is never given another meaning: servers of different
+ * versions hear each other while they are replaced one by one. A body may grow at its end.
+ */
+enum Kind {
+  MESSAGES(1),
+  READ_MOVED(2),
+  TYPING(3),
+  MEMBERS_ADDED(4),
+  MEMBERS_REMOVED(5),
+  ROLE_CHANGED(6),
+  ROOM_UPDATED(7),
+  ROOM_DELETED(8),
+  DRAFT_REFUSED(9),
+  REPLACED(10),
+  MESSAGES_CHANGED(11),
+  READ_AGAIN(12),
+  MARKED_UNREAD(13),
+  STATE_CHANGED(14);
+
+  private final int code;
+
+  Kind(int code) {
+    this.code = code;
+  }
+
+  int code() {
+    return code;
+  }
+
+  /** The kind of a code, or null for one that a newer server knows. */
+  static @Nullable Kind of(int code) {
+    for (Kind kind : values()) {
+      if (kind.code == code) {
+        return kind;
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,74 @@
+package io.kodama.core.delivery.redis;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+
+/**
+ * Reads what {@link WireWriter} wrote. Whatever does not fit throws {@link
+ * java.nio.BufferUnderflowException} or {@link IllegalArgumentException}. Not thread-safe.
+ */
+final class WireReader {
+
+  private final ByteBuffer in;
+
+  WireReader(byte[] bytes) {
+    this(ByteBuffer.wrap(bytes));
+  }
+
+  private WireReader(ByteBuffer in) {
+    this.in = in;
+  }
+
+  boolean hasMore() {
+    return in.hasRemaining();
+  }
+
+  int octet() {
+    return in.get() & 0xFF;
+  }
+
+  long varint() {
+    long value = 0;
+    for (int shift = 0; shift < Long.SIZE; shift += 7) {
+      byte part = in.get();
+      value |= (long) (part & 0x7F) << shift;
+      if (part >= 0) {
+        return value;
+      }
+    }
+    throw new IllegalArgumentException("a number of more than ten bytes");
+  }
+
+  long fixed() {
+    return in.getLong();
+  }
+
+  UUID uuid() {
+    return new UUID(fixed(), fixed());
+  }
+
+  String text() {
+    int length = length();
+    String text =
+        new String(in.array(), in.arrayOffset() + in.position(), length, StandardCharsets.UTF_8);
+    in.position(in.position() + length);
+    return text;
+  }
+
+  /** What follows up to a length that stands here, to be read apart. */
+  WireReader part() {
+    int length = length();
+    WireReader part = new WireReader(in.slice(in.position(), length));
+    in.position(in.position() + length);
+    return part;
+  }
+
+  private int length() {
+    long length = varint();
+    if (length < 0 || length > in.remaining()) {
+      throw new IllegalArgumentException("a length of " + length + " with " + in.remaining());
+    }
+    return (int) length;
+  }
+}

@@ -1,0 +1,135 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.protocol.CloseCode;
+import io.kodama.model.UserId;
+import io.kodama.platform.runtime.BackgroundJob;
+import io.kodama.platform.telemetry.Metrics;
+import io.netty.channel.EventLoop;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * All sockets of this gateway: by event loop, by id, and by user from the moment the user is known.
+ * Any thread.
+ */
+final class Connections {
+
+  private final BackgroundJob job = new BackgroundJob("connection-timers");
+  private final int maximum;
+  private final Duration tick;
+  private final InstantSource clock;
+  private final Metrics metrics;
+  private final AtomicInteger open = new AtomicInteger();
+  private final AtomicLong nextId = new AtomicLong();
+  private final Map<EventLoop, LoopShard> shards = new ConcurrentHashMap<>();
+  private final Map<Long, Connection> byId = new ConcurrentHashMap<>();
+  private final Map<UserId, Set<Connection>> byUser = new ConcurrentHashMap<>();
+
+  /**
+   * @param maximum most sockets at once
+   * @param tick see {@link Periods#tick}
+   */
+  Connections(int maximum, Duration tick, InstantSource clock, Metrics metrics) {
+    this.maximum = maximum;
+    this.tick = tick;
+    this.clock = clock;
+    this.metrics = metrics;
+  }
+
+  /** Takes a place for a socket; false when all are taken. Given back by {@link #ended}. */
+  boolean admit() {
+    if (open.incrementAndGet() > maximum) {
+      open.decrementAndGet();
+      return false;
+    }
+    return true;
+  }
+
+  /** Gives back a place whose socket never came to be. */
+  void dismiss() {
+    open.decrementAndGet();
+  }
+
+  long newId() {
+    return nextId.incrementAndGet();
+  }
+
+  LoopShard shard(EventLoop loop) {
+    return shards.computeIfAbsent(loop, l -> new LoopShard(l, tick, clock, metrics, job));
+  }
+
+  void began(Connection connection) {
+    byId.put(connection.id(), connection);
+  }
+
+  void ended(Connection connection) {
+    byId.remove(connection.id());
+    open.decrementAndGet();
+  }
+
+  /** From now on changes that concern the user reach the connection. */
+  void register(UserId user, Connection connection) {
+    byUser.compute(
+        user,
+        (id, known) -> {
+          Set<Connection> all = known == null ? ConcurrentHashMap.newKeySet(2) : known;
+          all.add(connection);
+          return all;
+        });
+  }
+
+  void unregister(UserId user, Connection connection) {
+    byUser.computeIfPresent(
+        user,
+        (id, known) -> {
+          known.remove(connection);
+          return known.isEmpty() ? null : known;
+        });
+  }
+
+  /** The connection with this id, unless it ended. */
+  Optional<Connection> find(long id) {
+    return Optional.ofNullable(byId.get(id));
+  }
+
+  Collection<Connection> of(UserId user) {
+    return byUser.getOrDefault(user, Set.of());
+  }
+
+  /** Ends a user's connections, whose tokens are not good any more. */
+  void shutOut(UserId user) {
+    for (Connection connection : of(user)) {
+      connection.shard().execute(() -> connection.close(CloseCode.NOT_AUTHENTICATED));
+    }
+  }
+
+  List<UserId> users() {
+    return List.copyOf(byUser.keySet());
+  }
+
+  Collection<LoopShard> shards() {
+    return shards.values();
+  }
+
+  /** Sockets, authenticated or not. */
+  int count() {
+    return open.get();
+  }
+
+  /** How many sockets there have been. */
+  long opened() {
+    return nextId.get();
+  }
+
+  long outboxBytes() {
+    return shards.values().stream().mapToLong(LoopShard::outboxBytes).sum();
+  }
+}

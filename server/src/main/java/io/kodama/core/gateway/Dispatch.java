@@ -1,0 +1,48 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.protocol.ServerFrames;
+import io.kodama.core.store.ChangeStore.OwnReaction;
+import io.kodama.model.Message;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What leaves in one go: one task for each event loop concerned. For one thread. */
+final class Dispatch {
+
+  private final Map<LoopShard, List<RoomFrame>> roomFrames = new HashMap<>();
+
+  /**
+   * @param reactions those to the message before it came here, and maybe to others
+   */
+  void add(
+      RoomFeed feed, Message message, List<OwnReaction> reactions, @Nullable Instant committedAt) {
+    LoopShard[] shards = feed.shards();
+    if (shards.length > 0) {
+      byte[] frame = ServerFrames.message(message);
+      OwnFrames own =
+          reactions.isEmpty()
+              ? OwnFrames.NONE
+              : new OwnFrames(
+                  List.of(message), reactions, seen -> ServerFrames.message(seen.getFirst()));
+      add(shards, new RoomFrame(feed.roomId(), frame, own, message.seq(), null, committedAt));
+    }
+  }
+
+  void add(RoomFeed feed, RoomFrame roomFrame) {
+    add(feed.shards(), roomFrame);
+  }
+
+  private void add(LoopShard[] shards, RoomFrame roomFrame) {
+    for (LoopShard shard : shards) {
+      roomFrames.computeIfAbsent(shard, s -> new ArrayList<>()).add(roomFrame);
+    }
+  }
+
+  void send() {
+    roomFrames.forEach((shard, list) -> shard.execute(() -> shard.hand(list)));
+  }
+}

@@ -1,0 +1,25 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.delivery.Delivery;
+import io.kodama.core.delivery.DeliveryInbox;
+import io.kodama.core.ingest.IngestLog;
+import io.kodama.core.live.LiveBus;
+import io.kodama.core.presence.Presence;
+import io.kodama.core.receipts.DeliveryReceipts;
+import io.kodama.core.store.ChangeStore;
+import io.kodama.core.store.MessageStore;
+import io.kodama.core.store.RoomStore;
+import io.kodama.core.user.ProfileStore;
+
+/** What the gateway reaches the rest of the system through. */
+public record GatewayPorts(
+    IngestLog ingest,
+    DeliveryInbox inbox,
+    Delivery delivery,
+    Presence presence,
+    LiveBus live,
+    DeliveryReceipts receipts,
+    RoomStore rooms,
+    MessageStore messages,
+    ChangeStore changes,
+    ProfileStore profiles) {}

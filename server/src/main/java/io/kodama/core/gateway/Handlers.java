@@ -1,0 +1,20 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.gateway.live.LiveEvents;
+import io.kodama.platform.config.GatewayConfig;
+import io.kodama.platform.telemetry.Metrics;
+import java.time.InstantSource;
+
+/** Who does what with the frames of a connection; one for the whole gateway. */
+record Handlers(
+    GatewayConfig config,
+    InstantSource clock,
+    Metrics metrics,
+    Connections connections,
+    RoomFeeds feeds,
+    Joiner joiner,
+    Sender sender,
+    Signals signals,
+    History history,
+    Watches watches,
+    LiveEvents live) {}

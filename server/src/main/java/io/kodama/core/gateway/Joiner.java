@@ -1,0 +1,337 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.auth.AccessTokens;
+import io.kodama.core.auth.AccessTokens.Verified;
+import io.kodama.core.delivery.Directive;
+import io.kodama.core.gateway.ConnectionState.Identity;
+import io.kodama.core.presence.Presence.Connected;
+import io.kodama.core.presence.Presence.Session;
+import io.kodama.core.protocol.ClientFrame;
+import io.kodama.core.protocol.CloseCode;
+import io.kodama.core.protocol.ErrorCode;
+import io.kodama.core.protocol.Feature;
+import io.kodama.core.protocol.ServerFrames;
+import io.kodama.core.protocol.ServerFrames.Subject;
+import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.RoomStore.RoomPosition;
+import io.kodama.core.user.TokenStore.Right;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.config.GatewayConfig;
+import io.kodama.platform.runtime.Combiner;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * From hello to welcome. A token says who the user is; which of the user's devices this is, the
+ * hello says, so that one sign-in can serve several tabs. The order is what makes "sync up to
+ * last_seq, then live" without a hole: first the connection is registered under its user, so that
+ * changes of rooms reach it; then its rooms are read and subscribed to; then their newest messages
+ * are read; then, on its event loop, it takes its seats.
+ *
+ * <p>Each hello has a virtual thread; so many at once go on, the others wait their turn.
+ */
+public final class Joiner {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Joiner.class);
+  private static final int AT_ONCE = 64;
+
+  /**
+   * Positions are read for many at once; who has very many rooms holds up only those in the same
+   * lane.
+   */
+  private static final int LANES = 4;
+
+  private static final int MAX_WELCOME_ROOMS = 1_000;
+  private static final Duration PRESENCE_TIMEOUT = Duration.ofSeconds(3);
+
+  private final GatewayPorts ports;
+  private final AccessTokens tokens;
+  private final GatewayConfig config;
+  private final String serverName;
+  private final Connections connections;
+  private final RoomFeeds feeds;
+  private final Executor virtualThreads;
+  private final Semaphore turns = new Semaphore(AT_ONCE, true);
+  private final List<Combiner<UserId, List<RoomPosition>>> positions;
+
+  Joiner(
+      GatewayPorts ports,
+      AccessTokens tokens,
+      GatewayConfig config,
+      String serverName,
+      Connections connections,
+      RoomFeeds feeds,
+      Executor virtualThreads) {
+    this.ports = ports;
+    this.tokens = tokens;
+    this.config = config;
+    this.serverName = serverName;
+    this.connections = connections;
+    this.feeds = feeds;
+    this.virtualThreads = virtualThreads;
+    this.positions =
+        Stream.generate(() -> new Combiner<>(AT_ONCE, (UserId _) -> 1, ports.rooms()::positionsOf))
+            .limit(LANES)
+            .toList();
+  }
+
+  /** Event loop. */
+  void join(Connection connection, ClientFrame.Hello hello) {
+    virtualThreads.execute(
+        () -> {
+          try {
+            turns.acquire();
+            try {
+              check(connection, hello);
+            } finally {
+              turns.release();
+            }
+          } catch (InterruptedException e) {
+            close(connection, CloseCode.RESTARTING);
+          } catch (RuntimeException e) {
+            LOG.atWarn()
+                .addKeyValue("connectionId", connection.id())
+                .setCause(e)
+                .log("a connection could not join");
+            close(connection, CloseCode.TRY_AGAIN_LATER);
+          }
+        });
+  }
+
+  /** Event loop: a new token for an open connection. */
+  void renew(Connection connection, Identity identity, ClientFrame.Hello hello) {
+    virtualThreads.execute(
+        () -> {
+          if (tokens.verify(hello.token()) instanceof Verified.Valid valid
+              && valid.userId().equals(identity.userId())
+              && hello.deviceId().equals(identity.deviceId())) {
+            Identity renewed = identity.with(valid);
+            connection.shard().execute(() -> connection.renew(renewed));
+            welcomeAgain(connection, renewed);
+          } else {
+            close(connection, CloseCode.NOT_AUTHENTICATED);
+          }
+        });
+  }
+
+  /** Event loop: whether a token is no longer good at that time. */
+  boolean isOver(Identity identity, Instant time) {
+    return !time.isBefore(identity.expiresAt())
+        || tokens.isRevoked(identity.credential())
+        || !tokens.keeps(identity.userId(), Right.READ);
+  }
+
+  /** Event loop: whether it may send messages and events, as a bot may not that only reads. */
+  boolean mayWrite(Identity identity) {
+    return identity.writes() && tokens.keeps(identity.userId(), Right.WRITE);
+  }
+
+  /** Event loop: the connection is gone. */
+  void leave(Connection connection, Session session) {
+    connections.unregister(session.userId(), connection);
+    ports.presence().disconnect(session);
+  }
+
+  /** What a welcome says; on the connection's loop. */
+  ServerFrames.Welcome welcome(
+      Joined joined, Function<RoomId, RoomHead> told, List<Feature> features) {
+    return welcome(
+        joined.identity(),
+        joined.rooms().stream()
+            .limit(MAX_WELCOME_ROOMS)
+            .map(
+                room ->
+                    new ServerFrames.WelcomeRoom(
+                        room.feed().roomId(), told.apply(room.feed().roomId()), room.readSeq()))
+            .toList(),
+        joined.rooms().size() > MAX_WELCOME_ROOMS,
+        features);
+  }
+
+  private ServerFrames.Welcome welcome(
+      Identity identity,
+      List<ServerFrames.WelcomeRoom> rooms,
+      boolean more,
+      List<Feature> features) {
+    Session session = identity.session();
+    return new ServerFrames.Welcome(
+        session.userId(),
+        session.deviceId(),
+        session.id(),
+        serverName,
+        config.heartbeat(),
+        rooms,
+        more,
+        features);
+  }
+
+  private void welcomeAgain(Connection connection, Identity identity) {
+    List<RoomPosition> found = ports.rooms().positionsOf(identity.userId());
+    List<ServerFrames.WelcomeRoom> rooms =
+        found.stream()
+            .limit(MAX_WELCOME_ROOMS)
+            .map(p -> new ServerFrames.WelcomeRoom(p.roomId(), p.head(), p.readSeq()))
+            .toList();
+    byte[] frame =
+        ServerFrames.welcome(
+            welcome(identity, rooms, found.size() > MAX_WELCOME_ROOMS, connection.features()));
+    connection.shard().execute(() -> connection.send(frame));
+  }
+
+  private void check(Connection connection, ClientFrame.Hello hello) throws InterruptedException {
+    if (!(tokens.verify(hello.token()) instanceof Verified.Valid valid && valid.may(Right.READ))) {
+      close(connection, CloseCode.NOT_AUTHENTICATED);
+      return;
+    }
+    Session session =
+        new Session(valid.userId(), hello.deviceId(), ports.inbox().gatewayId(), connection.id());
+    if (!announce(connection, session)) {
+      return;
+    }
+    Identity identity = Identity.of(session, valid);
+    Map<RoomId, RoomFeed> held = new HashMap<>();
+    boolean handedOver = false;
+    try {
+      connections.register(valid.userId(), connection);
+      Joined joined = new Joined(identity, rooms(valid.userId(), held));
+      connection.shard().execute(() -> finish(connection, joined));
+      handedOver = true;
+    } finally {
+      if (!handedOver) {
+        feeds.release(held.values());
+        leave(connection, session);
+      }
+    }
+  }
+
+  /** On the connection's loop. */
+  private void finish(Connection connection, Joined joined) {
+    if (!connection.open(joined)) {
+      feeds.release(joined.rooms().stream().map(Joined.Room::feed).toList());
+      leave(connection, joined.identity().session());
+    }
+  }
+
+  /** Says that the device is here. Presence that is away is no reason to keep people out. */
+  private boolean announce(Connection connection, Session session) throws InterruptedException {
+    Connected connected;
+    try {
+      connected =
+          ports
+              .presence()
+              .connect(session)
+              .toCompletableFuture()
+              .get(PRESENCE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.atWarn()
+          .addKeyValue("connectionId", connection.id())
+          .log("presence does not answer, the connection goes on without: {}", e.toString());
+      return true;
+    }
+    return switch (connected) {
+      case Connected.Live live -> {
+        Session replaced = live.replaced();
+        if (replaced != null) {
+          ports
+              .delivery()
+              .direct(replaced.gatewayId(), new Directive.Replaced(replaced.connectionId()));
+        }
+        yield true;
+      }
+      case Connected.TooManyDevices tooMany -> {
+        connection
+            .shard()
+            .execute(
+                () -> {
+                  connection.error(
+                      ErrorCode.RATE_LIMITED,
+                      "at most " + tooMany.maximum() + " devices can be connected",
+                      Subject.NONE,
+                      null);
+                  connection.close(CloseCode.TRY_AGAIN_LATER);
+                });
+        yield false;
+      }
+    };
+  }
+
+  /**
+   * The user's rooms, held and subscribed to, with positions that were read after that. Rooms that
+   * the user comes into while this goes on are taken in, those left are given back.
+   *
+   * @param held what is held for the connection, at every moment
+   */
+  private List<Joined.Room> rooms(UserId user, Map<RoomId, RoomFeed> held)
+      throws InterruptedException {
+    while (true) {
+      List<RoomPosition> found = positions.get(Math.floorMod(user.hashCode(), LANES)).ask(user);
+      List<RoomId> missing =
+          found.stream().map(RoomPosition::roomId).filter(room -> !held.containsKey(room)).toList();
+      if (missing.isEmpty()) {
+        return positioned(found, held);
+      }
+      List<RoomFeed> more = feeds.hold(missing);
+      more.forEach(feed -> held.put(feed.roomId(), feed));
+      boolean allKnown = more.stream().allMatch(feed -> feed.position() != RoomFeed.UNKNOWN);
+      awaitSubscribed(more);
+      if (allKnown && more.size() == found.size()) {
+        // All were subscribed to before they were read: what was read is new enough.
+        return positioned(found, held);
+      }
+    }
+  }
+
+  private static void awaitSubscribed(List<RoomFeed> feeds) throws InterruptedException {
+    CompletableFuture<?>[] subscriptions =
+        feeds.stream().map(RoomFeed::subscribed).toArray(CompletableFuture<?>[]::new);
+    try {
+      CompletableFuture.allOf(subscriptions).get();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("a subscription never fails", e);
+    }
+  }
+
+  private List<Joined.Room> positioned(List<RoomPosition> found, Map<RoomId, RoomFeed> held) {
+    List<Joined.Room> rooms = new ArrayList<>(found.size());
+    Map<RoomFeed, RoomHead> newest = new HashMap<>();
+    Set<RoomId> left = new HashSet<>(held.keySet());
+    for (RoomPosition position : found) {
+      RoomFeed feed = held.get(position.roomId());
+      if (feed != null) {
+        left.remove(position.roomId());
+        newest.put(feed, position.head());
+        rooms.add(new Joined.Room(feed, position.head(), position.readSeq()));
+      }
+    }
+    left.forEach(
+        room -> {
+          RoomFeed feed = held.remove(room);
+          if (feed != null) {
+            feeds.release(List.of(feed));
+          }
+        });
+    feeds.settle(newest);
+    return rooms;
+  }
+
+  private static void close(Connection connection, CloseCode code) {
+    connection.shard().execute(() -> connection.close(code));
+  }
+}

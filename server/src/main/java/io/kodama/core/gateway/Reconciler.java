@@ -1,0 +1,144 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.delivery.StateChange;
+import io.kodama.core.store.MessageStore;
+import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.RoomStore.RoomPosition;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.runtime.BackgroundJob;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Holds what this gateway believes against the store: the newest message and change of each room
+ * every few seconds, which finds hints that were lost without a sign; and everything, the rooms of
+ * each user too, when the delivery bus says that something may have been lost. One virtual thread.
+ */
+public final class Reconciler implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
+  private static final Duration LOOP_TIMEOUT = Duration.ofSeconds(5);
+  private static final int ROOMS_AT_ONCE = 1_000;
+
+  private final BackgroundJob job = new BackgroundJob("reconciler");
+  private final Connections connections;
+  private final RoomFeeds feeds;
+  private final Revisions revisions;
+  private final RoomChanges changes;
+  private final RoomStore rooms;
+  private final MessageStore messages;
+  private final Duration period;
+  private final Semaphore losses = new Semaphore(0);
+  private final Thread thread = Thread.ofVirtual().name("reconciler").unstarted(this::run);
+
+  Reconciler(
+      Connections connections,
+      RoomFeeds feeds,
+      Revisions revisions,
+      RoomChanges changes,
+      RoomStore rooms,
+      MessageStore messages,
+      Duration period) {
+    this.connections = connections;
+    this.feeds = feeds;
+    this.revisions = revisions;
+    this.changes = changes;
+    this.rooms = rooms;
+    this.messages = messages;
+    this.period = period;
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  /** Hints may have been lost up to now. Any thread. */
+  void possibleLoss() {
+    losses.release();
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+
+  private void run() {
+    boolean owed = false;
+    while (!Thread.currentThread().isInterrupted()) {
+      try {
+        boolean loss = losses.tryAcquire(period.toMillis(), TimeUnit.MILLISECONDS) || owed;
+        losses.drainPermits();
+        owed = loss;
+        compareRooms(loss);
+        if (loss) {
+          LOG.info("hints may have been lost: the rooms of all users are compared with the store");
+          compareMembers();
+        }
+        owed = false;
+      } catch (InterruptedException e) {
+        return;
+      } catch (RuntimeException | Error e) {
+        if (!Thread.currentThread().isInterrupted()) {
+          job.failed(e);
+        }
+      }
+    }
+  }
+
+  private void compareRooms(boolean certain) {
+    List<RoomId> all = feeds.rooms();
+    for (int from = 0; from < all.size(); from += ROOMS_AT_ONCE) {
+      List<RoomId> some = all.subList(from, Math.min(all.size(), from + ROOMS_AT_ONCE));
+      Map<RoomId, RoomHead> heads = messages.heads(some);
+      feeds.compare(heads, certain);
+      revisions.compare(heads);
+    }
+  }
+
+  private void compareMembers() throws InterruptedException {
+    for (UserId user : connections.users()) {
+      for (Connection connection : connections.of(user)) {
+        compareMember(user, connection);
+        connection.sendState(StateChange.Topic.ALL, null);
+      }
+    }
+  }
+
+  private void compareMember(UserId user, Connection connection) throws InterruptedException {
+    CompletableFuture<Set<RoomId>> asked = new CompletableFuture<>();
+    connection.shard().execute(() -> asked.complete(connection.seats().rooms()));
+    Set<RoomId> seated;
+    try {
+      seated = asked.get(LOOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IllegalStateException("an event loop does not answer", e);
+    }
+    Set<RoomId> stored =
+        rooms.positionsOf(user).stream().map(RoomPosition::roomId).collect(Collectors.toSet());
+    Set<RoomId> left = new HashSet<>(seated);
+    left.removeAll(stored);
+    left.forEach(room -> changes.removed(room, List.of(user)));
+    Set<RoomId> come = new HashSet<>(stored);
+    come.removeAll(seated);
+    for (RoomId id : come) {
+      Room room = rooms.find(id).orElse(null);
+      if (room != null) {
+        changes.added(room, List.of(user));
+      }
+    }
+  }
+}

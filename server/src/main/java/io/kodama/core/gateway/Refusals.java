@@ -1,0 +1,90 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.intake.Outcome.Reason;
+import io.kodama.core.protocol.ClientFrame;
+import io.kodama.core.protocol.CloseCode;
+import io.kodama.core.protocol.ErrorCode;
+import io.kodama.core.protocol.ServerFrames.Subject;
+import io.kodama.model.RoomId;
+import io.kodama.platform.telemetry.Metrics.RefusedFor;
+import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What refusals and failures are called on the wire and in the metrics. */
+final class Refusals {
+
+  private Refusals() {}
+
+  static ErrorCode code(Reason reason) {
+    return switch (reason) {
+      case NOT_MEMBER -> ErrorCode.NOT_MEMBER;
+      case TOO_LONG -> ErrorCode.TOO_LARGE;
+      // For ever: released clients repeat what is refused with a code that is new to them.
+      case ARCHIVED,
+          EMPTY,
+          NOT_TEXT,
+          BAD_TYPE,
+          RESERVED_TYPE,
+          NO_SUCH_MESSAGE,
+          NO_SUCH_FILE,
+          TOO_MANY_FILES,
+          NAMES_TOO_MANY,
+          UNSTORABLE ->
+          ErrorCode.BAD_REQUEST;
+    };
+  }
+
+  static RefusedFor metric(ErrorCode code) {
+    return switch (code) {
+      case BAD_REQUEST, NOT_FOUND, NOT_ALLOWED, UNKNOWN_REV -> RefusedFor.BAD_REQUEST;
+      case NOT_MEMBER -> RefusedFor.NOT_MEMBER;
+      case TOO_LARGE -> RefusedFor.TOO_LARGE;
+      case RATE_LIMITED -> RefusedFor.RATE_LIMITED;
+      case BUSY -> RefusedFor.BUSY;
+      case INTERNAL -> RefusedFor.INTERNAL;
+    };
+  }
+
+  /** What a refused frame was about. */
+  static Subject subject(ClientFrame frame) {
+    return switch (frame) {
+      case ClientFrame.Send send -> new Subject(send.clientText(), text(send.roomId()));
+      case ClientFrame.Question question -> new Subject(null, question.roomText());
+      case ClientFrame.Read read -> new Subject(null, text(read.roomId()));
+      case ClientFrame.Delivered delivered -> new Subject(null, text(delivered.roomId()));
+      case ClientFrame.Typing typing -> new Subject(null, text(typing.roomId()));
+      case ClientFrame.Event event -> new Subject(null, event.roomText(), event.name());
+      case ClientFrame.Malformed(_, _, ClientFrame.Named(var room, var name)) ->
+          new Subject(null, room, name);
+      case ClientFrame.Malformed malformed -> new Subject(malformed.clientId(), null);
+      case ClientFrame.Hello _,
+          ClientFrame.WatchPresence _,
+          ClientFrame.Watch _,
+          ClientFrame.Ping _ ->
+          Subject.NONE;
+    };
+  }
+
+  private static @Nullable String text(Optional<RoomId> room) {
+    return room.map(RoomId::toString).orElse(null);
+  }
+
+  /** With what to close a connection that failed with this. */
+  static CloseCode closeCode(Throwable failure) {
+    return switch (failure) {
+      case TooLongFrameException _ -> CloseCode.FRAME_TOO_LARGE;
+      case CorruptedWebSocketFrameException corrupted -> {
+        int status = corrupted.closeStatus().code();
+        if (status == CloseCode.FRAME_TOO_LARGE.number()) {
+          yield CloseCode.FRAME_TOO_LARGE;
+        }
+        yield status == CloseCode.INVALID_UTF8.number()
+            ? CloseCode.INVALID_UTF8
+            : CloseCode.PROTOCOL_ERROR;
+      }
+      default -> CloseCode.INTERNAL_ERROR;
+    };
+  }
+}

@@ -1,0 +1,132 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.protocol.PageSize;
+import io.kodama.core.protocol.ServerFrames;
+import io.kodama.core.store.ChangePage;
+import io.kodama.core.store.ChangeStore;
+import io.kodama.core.store.ChangeStore.OwnReaction;
+import io.kodama.core.store.RoomHead;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.platform.runtime.Backoff;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Hands changes of messages on to whoever asked to hear of them. A gateway only hears that a room
+ * has a newer change; it reads the changes from the store, once for everybody here, and tells them
+ * behind the messages that they change. Any thread; reading has a virtual thread for each room.
+ */
+final class Revisions {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Revisions.class);
+
+  /** Changed messages that are read and told together. */
+  private static final int AT_ONCE = 100;
+
+  /** A frame goes to many, and has to fit into the write queue of each. */
+  private static final int MAX_BYTES = 32 * 1024;
+
+  /**
+   * Who is further behind than so many changes is told of the newest only; clients see the jump and
+   * ask for what they need.
+   */
+  private static final int MAX_BEHIND = 2_000;
+
+  private final ChangeStore store;
+  private final RoomFeeds feeds;
+  private final Executor virtualThreads;
+
+  Revisions(ChangeStore store, RoomFeeds feeds, Executor virtualThreads) {
+    this.store = store;
+    this.feeds = feeds;
+    this.virtualThreads = virtualThreads;
+  }
+
+  /** Compares with the store. */
+  void compare(Map<RoomId, RoomHead> stored) {
+    stored.forEach((room, head) -> hear(room, head.rev()));
+  }
+
+  /** A room has this change. */
+  void hear(RoomId room, long rev) {
+    RoomFeed feed = feeds.find(room);
+    if (feed != null && feed.revs().hear(rev)) {
+      virtualThreads.execute(() -> tell(feed));
+    }
+  }
+
+  /** Virtual thread: until everything is told that was heard of. */
+  private void tell(RoomFeed feed) {
+    Backoff backoff =
+        new Backoff(Duration.ofMillis(50), Duration.ofSeconds(2), RandomGenerator.getDefault());
+    boolean done = false;
+    try {
+      while (!done) {
+        done = tellSome(feed, backoff);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Whether there is nothing left to tell. */
+  private boolean tellSome(RoomFeed feed, Backoff backoff) throws InterruptedException {
+    if (feeds.find(feed.roomId()) != feed) {
+      return true;
+    }
+    try {
+      long after = feed.revs().told();
+      long known = feed.revs().whole();
+      ChangePage page = store.after(feed.roomId(), after, 0, AT_ONCE);
+      if (page.lastRev() - after > MAX_BEHIND) {
+        after = page.lastRev() - AT_ONCE;
+        known = after;
+        page = store.after(feed.roomId(), after, 0, AT_ONCE);
+      }
+      if (page.messages().isEmpty()) {
+        feed.revs().rest(page.lastRev());
+        return true;
+      }
+      List<Message> fitting = PageSize.first(page.messages(), MAX_BYTES);
+      long rev =
+          fitting.size() < page.messages().size() ? fitting.getLast().revision().rev() : page.rev();
+      List<OwnReaction> own = store.ownReactions(feed.roomId(), known, rev);
+      feeds.awaitTold(feed, fitting.stream().mapToLong(Message::seq).max().orElse(0));
+      hand(feed, frame(feed.roomId(), after, rev, fitting, own));
+      backoff.reset();
+      return feed.revs().tell(rev, rev >= page.lastRev());
+    } catch (StoreUnavailableException e) {
+      LOG.atDebug().log("changes of room {} wait for the store: {}", feed.roomId(), e.toString());
+      Thread.sleep(backoff.next());
+      return false;
+    } catch (RuntimeException e) {
+      LOG.atError()
+          .addKeyValue("roomId", feed.roomId())
+          .setCause(e)
+          .log("changes could not be told, trying again");
+      Thread.sleep(backoff.next());
+      return false;
+    }
+  }
+
+  private static void hand(RoomFeed feed, ChangesFrame frame) {
+    for (LoopShard shard : feed.shards()) {
+      shard.execute(() -> shard.hand(frame));
+    }
+  }
+
+  private static ChangesFrame frame(
+      RoomId room, long after, long rev, List<Message> messages, List<OwnReaction> own) {
+    Function<List<Message>, byte[]> encoding =
+        seen -> ServerFrames.changes(room, after, rev, seen, false);
+    return new ChangesFrame(room, encoding.apply(messages), new OwnFrames(messages, own, encoding));
+  }
+}

@@ -1,0 +1,166 @@
+package io.kodama.core.gateway;
+
+import io.kodama.platform.config.Origins;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.handler.codec.http.websocketx.Utf8FrameValidator;
+import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
+import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
+import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
+import io.netty.handler.ssl.SslHandler;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.core.internal.net.NetSocketInternal;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * From an HTTP request to a WebSocket of our own: checks the handshake (RFC 6455, 4.2), answers it,
+ * and takes the channel over from Vert.x. The one class that knows how that is done: {@code
+ * toNetSocket} writes the 101 and takes the HTTP codec out of the pipeline, and whatever handlers
+ * are left then are replaced by the four that a connection needs, which costs a fifth of the memory
+ * of Vert.x's own WebSockets. Stateless; on the event loop of the request's connection.
+ */
+public final class WebSocketUpgrade {
+
+  private static final Logger LOG = LoggerFactory.getLogger(WebSocketUpgrade.class);
+  private static final String PROTOCOL = "kodama.v1";
+  private static final String GUID = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
+  private static final int KEY_BYTES = 16;
+
+  /**
+   * Netty calls the socket full at the upper mark: what waits beyond it waits in the write queue,
+   * where it is counted and merged.
+   */
+  private static final WriteBufferWaterMark WATER_MARK =
+      new WriteBufferWaterMark(32 * 1024, 64 * 1024);
+
+  private final Origins origins;
+  private final int maxFrameBytes;
+
+  WebSocketUpgrade(Origins origins, int maxFrameBytes) {
+    this.origins = origins;
+    this.maxFrameBytes = maxFrameBytes;
+  }
+
+  /** What is wrong with a handshake. */
+  record Fault(int status, String text) {}
+
+  /** The fault of a request, or null when it may become a WebSocket. */
+  @Nullable Fault fault(HttpServerRequest request) {
+    if (!HttpMethod.GET.equals(request.method()) || request.version() != HttpVersion.HTTP_1_1) {
+      return new Fault(400, "A WebSocket begins with GET and HTTP/1.1.");
+    }
+    if (!has(request.getHeader("Upgrade"), "websocket")
+        || !has(request.getHeader("Connection"), "upgrade")) {
+      return new Fault(426, "This is a WebSocket: ask for an upgrade.");
+    }
+    if (!"13".equals(request.getHeader("Sec-WebSocket-Version"))) {
+      return new Fault(426, "WebSocket version 13 only.");
+    }
+    if (!isKey(request.getHeader("Sec-WebSocket-Key"))) {
+      return new Fault(400, "Sec-WebSocket-Key must be 16 bytes in base64.");
+    }
+    if (!origins.allow(request.getHeader("Origin"), request.getHeader("Host"))) {
+      return new Fault(403, "This origin may not connect.");
+    }
+    return null;
+  }
+
+  static void refuse(HttpServerRequest request, Fault fault) {
+    HttpServerResponse response = request.response().setStatusCode(fault.status());
+    if (fault.status() == 426) {
+      response.putHeader("Upgrade", "websocket").putHeader("Sec-WebSocket-Version", "13");
+    }
+    if (fault.status() == 503) {
+      response.putHeader("Retry-After", "1");
+    }
+    response.putHeader("Content-Type", "text/plain; charset=utf-8").end(fault.text() + "\n");
+  }
+
+  /**
+   * Answers a request that has no fault and makes its channel a WebSocket.
+   *
+   * @param connection makes the last handler of the pipeline
+   * @param failed called instead when the client was gone already
+   */
+  void take(
+      HttpServerRequest request, Function<Channel, ChannelHandler> connection, Runnable failed) {
+    HttpServerResponse response = request.response();
+    response.putHeader("Upgrade", "websocket").putHeader("Connection", "Upgrade");
+    response.putHeader("Sec-WebSocket-Accept", accept(request.getHeader("Sec-WebSocket-Key")));
+    if (has(request.getHeader("Sec-WebSocket-Protocol"), PROTOCOL)) {
+      response.putHeader("Sec-WebSocket-Protocol", PROTOCOL);
+    }
+    request
+        .toNetSocket()
+        .onSuccess(socket -> replaceHandlers(((NetSocketInternal) socket), connection))
+        .onFailure(
+            failure -> {
+              LOG.atDebug().setCause(failure).log("a client left during its handshake");
+              failed.run();
+            });
+  }
+
+  private void replaceHandlers(
+      NetSocketInternal socket, Function<Channel, ChannelHandler> connection) {
+    Channel channel = socket.channelHandlerContext().channel();
+    ChannelPipeline pipeline = channel.pipeline();
+    for (ChannelHandler handler : List.copyOf(pipeline.toMap().values())) {
+      if (!(handler instanceof SslHandler)) {
+        pipeline.remove(handler);
+      }
+    }
+    channel.config().setWriteBufferWaterMark(WATER_MARK);
+    channel.config().setAutoRead(true);
+    pipeline.addLast(
+        new WebSocket13FrameDecoder(
+            WebSocketDecoderConfig.newBuilder()
+                .maxFramePayloadLength(maxFrameBytes)
+                .expectMaskedFrames(true)
+                .allowExtensions(false)
+                .closeOnProtocolViolation(false)
+                .withUTF8Validator(false)
+                .build()),
+        new Utf8FrameValidator(false),
+        new WebSocketFrameAggregator(maxFrameBytes),
+        connection.apply(channel));
+    channel.read();
+  }
+
+  private static boolean has(@Nullable String list, String wanted) {
+    return list != null
+        && Arrays.stream(list.split(",", -1))
+            .anyMatch(one -> one.strip().toLowerCase(Locale.ROOT).equals(wanted));
+  }
+
+  private static boolean isKey(@Nullable String key) {
+    try {
+      return key != null && Base64.getDecoder().decode(key.strip()).length == KEY_BYTES;
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  private static String accept(String key) {
+    try {
+      byte[] text = (key.strip() + GUID).getBytes(StandardCharsets.US_ASCII);
+      return Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-1").digest(text));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("SHA-1 is part of every Java", e);
+    }
+  }
+}

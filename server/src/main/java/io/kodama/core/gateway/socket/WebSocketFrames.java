@@ -1,0 +1,75 @@
+package io.kodama.core.gateway.socket;
+
+import io.kodama.core.protocol.CloseCode;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+
+/**
+ * The server's side of WebSocket framing (RFC 6455, 5.2): whole, unmasked frames, written straight
+ * into the buffer that goes to the socket, so that many frames leave in one write.
+ */
+public final class WebSocketFrames {
+
+  /** Most bytes before the payload of a server's frame. */
+  public static final int MAX_HEADER_BYTES = 10;
+
+  private static final int FINAL = 0x80;
+  private static final int TEXT = 0x1;
+  private static final int CLOSE = 0x8;
+  private static final int PING = 0x9;
+  private static final int PONG = 0xA;
+
+  private WebSocketFrames() {}
+
+  /** The header of a text frame whose payload follows. */
+  public static void writeTextHeader(ByteBuf out, int payloadBytes) {
+    writeHeader(out, TEXT, payloadBytes);
+  }
+
+  /** A text frame, to be shared by many sockets. */
+  public static ByteBuf text(byte[] text) {
+    ByteBuf frame = Unpooled.directBuffer(MAX_HEADER_BYTES + text.length);
+    writeTextHeader(frame, text.length);
+    return frame.writeBytes(text);
+  }
+
+  public static ByteBuf close(ByteBufAllocator allocator, CloseCode code) {
+    int reasonBytes = ByteBufUtil.utf8Bytes(code.reason());
+    ByteBuf frame = allocator.buffer(4 + reasonBytes);
+    writeHeader(frame, CLOSE, 2 + reasonBytes);
+    frame.writeShort(code.number());
+    ByteBufUtil.writeUtf8(frame, code.reason());
+    return frame;
+  }
+
+  public static ByteBuf ping(ByteBufAllocator allocator) {
+    ByteBuf frame = allocator.buffer(2);
+    writeHeader(frame, PING, 0);
+    return frame;
+  }
+
+  /**
+   * @param payload what the ping carried; at most 125 bytes, not released
+   */
+  public static ByteBuf pong(ByteBufAllocator allocator, ByteBuf payload) {
+    ByteBuf frame = allocator.buffer(2 + payload.readableBytes());
+    writeHeader(frame, PONG, payload.readableBytes());
+    frame.writeBytes(payload, payload.readerIndex(), payload.readableBytes());
+    return frame;
+  }
+
+  private static void writeHeader(ByteBuf out, int opcode, int payloadBytes) {
+    out.writeByte(FINAL | opcode);
+    if (payloadBytes < 126) {
+      out.writeByte(payloadBytes);
+    } else if (payloadBytes < 65_536) {
+      out.writeByte(126);
+      out.writeShort(payloadBytes);
+    } else {
+      out.writeByte(127);
+      out.writeLong(payloadBytes);
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package io.kodama.core.gateway.socket;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * What waits to be written to one client, bounded in bytes. The same array may wait in many queues.
+ * On the event loop of its connection only.
+ */
+public final class WriteQueue {
+
+  /** A write is closed at this size, so that a large backlog leaves in digestible pieces. */
+  private static final int WRITE_BYTES = 32 * 1024;
+
+  private final int maxBytes;
+  private final Deque<byte[]> waiting = new ArrayDeque<>(2);
+  private int bytes;
+  private boolean merging;
+
+  public WriteQueue(int maxBytes) {
+    this.maxBytes = maxBytes;
+  }
+
+  /** From now on several JSON objects may share a frame, separated by line feeds. */
+  public void mergeFrames() {
+    merging = true;
+  }
+
+  /**
+   * Adds the text of a frame.
+   *
+   * @return false when there is no room for it: the client reads too slowly. An empty write queue
+   *     takes anything.
+   */
+  public boolean offer(byte[] text) {
+    if (!waiting.isEmpty() && bytes + text.length > maxBytes) {
+      return false;
+    }
+    waiting.add(text);
+    bytes += text.length;
+    return true;
+  }
+
+  public boolean isEmpty() {
+    return waiting.isEmpty();
+  }
+
+  /** Bytes of text that wait. */
+  public int bytes() {
+    return bytes;
+  }
+
+  /** Takes out what can be written at once, as WebSocket frames; the write queue is not empty. */
+  public ByteBuf next(ByteBufAllocator allocator) {
+    int count = 0;
+    int textBytes = 0;
+    for (byte[] text : waiting) {
+      if (count > 0 && textBytes + text.length > WRITE_BYTES) {
+        break;
+      }
+      count++;
+      textBytes += text.length;
+    }
+    bytes -= textBytes;
+    return merging ? merged(allocator, count, textBytes) : single(allocator, count, textBytes);
+  }
+
+  public void clear() {
+    waiting.clear();
+    bytes = 0;
+  }
+
+  private ByteBuf merged(ByteBufAllocator allocator, int count, int textBytes) {
+    int payload = textBytes + count - 1;
+    ByteBuf frame = allocator.ioBuffer(WebSocketFrames.MAX_HEADER_BYTES + payload);
+    WebSocketFrames.writeTextHeader(frame, payload);
+    for (int i = 0; i < count; i++) {
+      if (i > 0) {
+        frame.writeByte('\n');
+      }
+      frame.writeBytes(waiting.remove());
+    }
+    return frame;
+  }
+
+  private ByteBuf single(ByteBufAllocator allocator, int count, int textBytes) {
+    ByteBuf frames = allocator.ioBuffer(count * WebSocketFrames.MAX_HEADER_BYTES + textBytes);
+    for (int i = 0; i < count; i++) {
+      byte[] text = waiting.remove();
+      WebSocketFrames.writeTextHeader(frames, text.length);
+      frames.writeBytes(text);
+    }
+    return frames;
+  }
+}

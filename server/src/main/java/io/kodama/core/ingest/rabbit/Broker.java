@@ -1,0 +1,196 @@
+package io.kodama.core.ingest.rabbit;
+
+import com.rabbitmq.client.Address;
+import com.rabbitmq.client.AuthenticationFailureException;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.client.ResolvedInetAddress;
+import com.rabbitmq.client.ShutdownSignalException;
+import com.rabbitmq.client.SocketConfigurators;
+import com.rabbitmq.client.impl.DefaultExceptionHandler;
+import io.kodama.platform.runtime.HostLookup;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.security.GeneralSecurityException;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The nodes of the broker and how to connect to them. Any thread.
+ *
+ * <p>Each connection has two daemon threads of the client's own, for reading and for heartbeats;
+ * the one that reads hands frames to readers. The client's own recovery is off: it would forget
+ * what was not confirmed.
+ */
+final class Broker {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Broker.class);
+  private static final int CONNECT_TIMEOUT_MILLIS = 3000;
+  private static final int HANDSHAKE_TIMEOUT_MILLIS = 5000;
+  private static final int CALL_TIMEOUT_MILLIS = 10_000;
+
+  /** A silent peer is given up after two of these. */
+  private static final int HEARTBEAT_SECONDS = 10;
+
+  private static final ExecutorService READERS = new SameThread();
+
+  private final List<ConnectionFactory> nodes;
+  private final String name;
+  private final HostLookup lookup;
+  private final AtomicInteger turn = new AtomicInteger();
+
+  /**
+   * @param urls {@code amqp[s]://user:password@host:port[/vhost]}
+   * @param name what RabbitMQ shows this process as
+   * @throws UnusableBrokerException when a URL is none
+   */
+  Broker(List<String> urls, String name) {
+    this(urls, name, new HostLookup());
+  }
+
+  Broker(List<String> urls, String name, HostLookup lookup) {
+    this.name = name;
+    this.lookup = lookup;
+    ThreadFactory threads = Thread.ofPlatform().name("rabbit-", 0).daemon().factory();
+    this.nodes = urls.stream().map(url -> node(url, threads)).toList();
+  }
+
+  /**
+   * Tries each node once, the one behind the last tried first. One whose name nobody answers for is
+   * left out.
+   *
+   * @param purpose told to RabbitMQ for its list of connections
+   * @throws IOException when none answers; the others' failures are suppressed in the last one's
+   */
+  Line connect(String purpose) throws IOException {
+    IOException failure = new IOException("rabbit.urls is empty");
+    lookup.begin(nodes.stream().map(ConnectionFactory::getHost).toList());
+    for (int i = 0; i < nodes.size(); i++) {
+      ConnectionFactory node = nodes.get(Math.floorMod(turn.getAndIncrement(), nodes.size()));
+      try {
+        return connect(node, purpose);
+      } catch (IOException e) {
+        if (i > 0) {
+          e.addSuppressed(failure);
+        }
+        failure = e;
+      }
+    }
+    throw failure;
+  }
+
+  private Line connect(ConnectionFactory node, String purpose) throws IOException {
+    AtomicReference<Socket> socket = new AtomicReference<>();
+    ConnectionFactory one = node.clone();
+    one.setSocketConfigurator(SocketConfigurators.defaultConfigurator().andThen(socket::set));
+    try {
+      Connection connection =
+          one.newConnection(READERS, () -> addresses(node), name + " " + purpose);
+      return new Line(connection, Objects.requireNonNull(socket.get()));
+    } catch (AuthenticationFailureException e) {
+      throw e;
+    } catch (IOException | TimeoutException | ShutdownSignalException e) {
+      IOException failure =
+          new IOException(node.getHost() + ":" + node.getPort() + ": " + Line.why(e));
+      failure.addSuppressed(e);
+      throw failure;
+    }
+  }
+
+  private List<Address> addresses(ConnectionFactory node) throws IOException {
+    return Arrays.stream(lookup.find(node.getHost()))
+        .<Address>map(ip -> new ResolvedInetAddress(node.getHost(), ip, node.getPort()))
+        .toList();
+  }
+
+  private ConnectionFactory node(String url, ThreadFactory threads) {
+    ConnectionFactory node = new ConnectionFactory();
+    try {
+      node.setUri(complete(new URI(url)));
+      if (node.isSSL()) {
+        node.useSslProtocol(SSLContext.getDefault()); // the client's own would trust anybody
+        node.enableHostnameVerification();
+      }
+    } catch (URISyntaxException | IllegalArgumentException e) {
+      // The cause would tell the password.
+      throw new UnusableBrokerException(
+          "rabbit.urls: one of them is not of the form amqp://user:password@host:port", null);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("this Java has no TLS", e);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("TLS cannot be set up", e);
+    }
+    node.setAutomaticRecoveryEnabled(false);
+    node.setTopologyRecoveryEnabled(false);
+    node.setConnectionTimeout(CONNECT_TIMEOUT_MILLIS);
+    node.setHandshakeTimeout(HANDSHAKE_TIMEOUT_MILLIS);
+    node.setChannelRpcTimeout(CALL_TIMEOUT_MILLIS);
+    node.setRequestedHeartbeat(HEARTBEAT_SECONDS);
+    node.setThreadFactory(threads);
+    node.setExceptionHandler(new QuietLoss());
+    return node;
+  }
+
+  /** Left to itself the client fills what is missing with localhost and its default user. */
+  private static URI complete(URI uri) {
+    if (uri.getHost() == null || uri.getUserInfo() == null) {
+      throw new IllegalArgumentException("no host or no user");
+    }
+    return uri;
+  }
+
+  /** Frames go to readers on the thread that read them from the socket: all they do is to queue. */
+  private static final class SameThread extends AbstractExecutorService {
+
+    @Override
+    public void execute(Runnable task) {
+      task.run();
+    }
+
+    @Override
+    public void shutdown() {}
+
+    @Override
+    public List<Runnable> shutdownNow() {
+      return List.of();
+    }
+
+    @Override
+    public boolean isShutdown() {
+      return false;
+    }
+
+    @Override
+    public boolean isTerminated() {
+      return false;
+    }
+
+    @Override
+    public boolean awaitTermination(long timeout, TimeUnit unit) {
+      return false;
+    }
+  }
+
+  /** Who uses a connection says when it is lost; the client need not. */
+  private static final class QuietLoss extends DefaultExceptionHandler {
+
+    @Override
+    public void handleUnexpectedConnectionDriverException(Connection connection, Throwable cause) {
+      LOG.debug("a connection is lost", cause);
+    }
+  }
+}

@@ -1,0 +1,230 @@
+package io.kodama.core.ingest.rabbit;
+
+import com.rabbitmq.client.ShutdownSignalException;
+import io.kodama.core.ingest.Receipt;
+import io.kodama.platform.config.IngestConfig;
+import io.kodama.platform.runtime.BackgroundJob;
+import io.kodama.platform.runtime.Backoff;
+import io.kodama.platform.runtime.Reminder;
+import io.kodama.platform.telemetry.Metrics;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The writing side: a window for each partition, and one connection at a time to publish on.
+ *
+ * <p>Two threads: {@code ingest-publisher} connects and publishes, again and again, in straight
+ * lines, and may be held up by the broker; {@code ingest-timer} is never held up and answers busy
+ * when a receipt takes too long. It also gives up a connection on which a confirm takes half as
+ * long as a receipt may: another node may be better off, and the other half is left to it.
+ */
+public final class Publisher implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
+  private static final String PURPOSE = "publishing";
+  private static final long MIN_TICK_MILLIS = 50;
+
+  /** A rejected frame is published again on a tick, however long the receipt timeout is. */
+  private static final long MAX_TICK_MILLIS = 500;
+
+  private static final int TICKS_PER_TIMEOUT = 20;
+
+  private final BackgroundJob job = new BackgroundJob("ingest-publisher");
+  private final Broker broker;
+  private final Topology topology;
+  private final IngestConfig config;
+  private final Duration confirmTimeout;
+  private final LongSupplier nanoTime;
+  private final List<ConfirmWindow> windows;
+  private final Semaphore work = new Semaphore(0);
+  private final Backoff backoff =
+      new Backoff(Duration.ofMillis(100), Duration.ofSeconds(1), RandomGenerator.getDefault());
+  private final Thread thread;
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("ingest-timer").daemon().factory());
+  private volatile PublishingSession session;
+  private final Reminder reminder = new Reminder();
+  private volatile boolean closed;
+
+  /**
+   * Connects once.
+   *
+   * @param nanoTime {@link System#nanoTime}
+   * @throws IOException when no node answers as it should
+   * @throws UnusableBrokerException when the log in the broker has other partitions
+   */
+  Publisher(
+      Broker broker, Topology topology, IngestConfig config, Metrics metrics, LongSupplier nanoTime)
+      throws IOException {
+    this.broker = broker;
+    this.topology = topology;
+    this.config = config;
+    this.nanoTime = nanoTime;
+    this.confirmTimeout = config.receiptTimeout().dividedBy(2);
+    this.windows =
+        IntStream.range(0, topology.partitions())
+            .mapToObj(_ -> new ConfirmWindow(config, metrics, work::release, nanoTime))
+            .toList();
+    this.session = openSession();
+    this.thread = Thread.ofPlatform().name("ingest-publisher").daemon().unstarted(this::run);
+  }
+
+  void start() {
+    thread.start();
+    long millis =
+        Math.clamp(
+            config.receiptTimeout().toMillis() / TICKS_PER_TIMEOUT,
+            MIN_TICK_MILLIS,
+            MAX_TICK_MILLIS);
+    timer.scheduleWithFixedDelay(this::tick, millis, millis, TimeUnit.MILLISECONDS);
+  }
+
+  /** Any thread, never blocks. */
+  CompletableFuture<Receipt> append(int partition, byte[] draft) {
+    return windows.get(partition).append(draft);
+  }
+
+  boolean isReady() {
+    PublishingSession now = session;
+    return !closed && now.isOpen() && !now.isBlocked();
+  }
+
+  /** The open connection, if there is one. */
+  Optional<Line> line() {
+    return Optional.of(session.line()).filter(Line::isOpen);
+  }
+
+  /** Drafts that wait for their receipt. */
+  int depth() {
+    return windows.stream().mapToInt(ConfirmWindow::depth).sum();
+  }
+
+  double ageSeconds() {
+    return windows.stream().mapToDouble(ConfirmWindow::ageSeconds).max().orElse(0);
+  }
+
+  /**
+   * Refuses what is new, waits for the confirms of the rest for as long as a receipt may take, then
+   * answers busy to what is left. Not twice.
+   */
+  @Override
+  public void close() {
+    windows.forEach(ConfirmWindow::close);
+    long deadline = nanoTime.getAsLong() + config.receiptTimeout().toNanos();
+    try {
+      for (ConfirmWindow window : windows) {
+        window.awaitEmpty(deadline);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    closed = true;
+    timer.shutdownNow();
+    thread.interrupt();
+    session.line().close();
+    windows.forEach(ConfirmWindow::abandon);
+  }
+
+  private void run() {
+    try {
+      while (!closed) {
+        String end = publishWhileOpen(session);
+        if (!closed) {
+          LOG.warn("the publishing connection to {} is lost: {}", address(), end);
+          replaceSession();
+        }
+      }
+    } catch (InterruptedException e) {
+      // Closed: there is nothing to tell anybody, and the thread ends.
+    }
+  }
+
+  /**
+   * Publishes until the session ends, and tells why it did. Whatever goes wrong ends the session
+   * and not the thread, without which nobody's message would ever be taken again.
+   */
+  private String publishWhileOpen(PublishingSession current) throws InterruptedException {
+    try {
+      while (current.isOpen()) {
+        current.publish();
+        if (work.tryAcquire(confirmTimeout.toNanos(), TimeUnit.NANOSECONDS)) {
+          work.drainPermits();
+        }
+      }
+      return current.end();
+    } catch (IOException | ShutdownSignalException | UnusableBrokerException e) {
+      return Line.why(e);
+    } catch (RuntimeException | Error e) {
+      job.failed(e);
+      return e.toString();
+    }
+  }
+
+  private void replaceSession() throws InterruptedException {
+    session.line().cut();
+    if (session.hasConfirmed()) {
+      backoff.reset();
+    }
+    while (!closed) {
+      Thread.sleep(backoff.next());
+      try {
+        session = openSession();
+        LOG.info("publishing to RabbitMQ at {}", address());
+        reminder.reset();
+        break;
+      } catch (IOException | ShutdownSignalException | UnusableBrokerException e) {
+        if (reminder.isDue()) {
+          LOG.warn("RabbitMQ cannot be published to: {}", Line.why(e));
+        }
+      } catch (RuntimeException | Error e) {
+        job.failed(e);
+      }
+    }
+    if (closed) {
+      session.line().cut(); // nobody else knows of it
+    }
+  }
+
+  private PublishingSession openSession() throws IOException {
+    Line line = broker.connect(PURPOSE);
+    try {
+      return PublishingSession.open(
+          line, topology, windows, confirmTimeout, work::release, nanoTime);
+    } catch (IOException | RuntimeException e) {
+      line.close();
+      throw e;
+    }
+  }
+
+  private String address() {
+    return session.line().address();
+  }
+
+  private void tick() {
+    try {
+      windows.forEach(ConfirmWindow::expire);
+      PublishingSession now = session;
+      if (now.mustConfirm()
+          && windows.stream().anyMatch(window -> window.isStuck(confirmTimeout))) {
+        LOG.warn("RabbitMQ at {} confirms nothing; another node is tried", address());
+        now.line().cut();
+      }
+      work.release(); // for frames that wait because they were refused
+    } catch (RuntimeException | Error e) {
+      job.failed(e);
+    }
+  }
+}

@@ -1,0 +1,172 @@
+package io.kodama.core.ingest.rabbit;
+
+import com.rabbitmq.client.AuthenticationFailureException;
+import com.rabbitmq.client.ShutdownSignalException;
+import io.kodama.core.ingest.IngestBatch;
+import io.kodama.core.ingest.IngestLog;
+import io.kodama.core.ingest.IngestSource;
+import io.kodama.core.ingest.PartitionReader;
+import io.kodama.core.ingest.Partitions;
+import io.kodama.core.ingest.Receipt;
+import io.kodama.model.Draft;
+import io.kodama.platform.config.IngestConfig;
+import io.kodama.platform.runtime.Backoff;
+import io.kodama.platform.telemetry.Metrics;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The ingest log on RabbitMQ; both sides in one object, of which a process may use one. Any thread.
+ * Receipts complete on the I/O thread of the publishing connection, or on a timer thread; what
+ * hangs on them must be short.
+ *
+ * <p>The publishing connection is always there; what readers need is connected with the first of
+ * them. See the package for what is promised and how.
+ */
+public final class RabbitIngestLog implements IngestLog, IngestSource {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RabbitIngestLog.class);
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private final Topology topology;
+  private final Publisher publisher;
+  private final Readers readers;
+  private final QueueDepth depth;
+  private final AtomicBoolean closed = new AtomicBoolean();
+
+  private RabbitIngestLog(
+      Topology topology, Publisher publisher, Readers readers, QueueDepth depth) {
+    this.topology = topology;
+    this.publisher = publisher;
+    this.readers = readers;
+    this.depth = depth;
+  }
+
+  /**
+   * Connects to the first node that answers, and waits up to half a minute for a broker that is
+   * still starting.
+   *
+   * @param urls the cluster's nodes, {@code amqp[s]://user:password@host:port[/vhost]}; tried in
+   *     turn, now and after each loss of a connection
+   * @param prefetchFrames frames that RabbitMQ hands to a reader ahead; the same in every process
+   * @param connectionName what RabbitMQ shows this process as
+   * @param onRefused is told of each draft that was settled as refused, on the reader's thread, so
+   *     that its sender may hear of it; after it was parked, at least once
+   * @throws UnusableBrokerException when there is no broker by then, when it refuses the user, or
+   *     when its log has another number of partitions
+   */
+  public static RabbitIngestLog connect(
+      List<String> urls,
+      IngestConfig config,
+      int prefetchFrames,
+      String connectionName,
+      Consumer<IngestBatch.Refused> onRefused,
+      Metrics metrics) {
+    return connect(
+        urls, config, prefetchFrames, connectionName, onRefused, metrics, System::nanoTime);
+  }
+
+  /** Connects with the given clock for receipt and confirm timeouts. */
+  static RabbitIngestLog connect(
+      List<String> urls,
+      IngestConfig config,
+      int prefetchFrames,
+      String connectionName,
+      Consumer<IngestBatch.Refused> onRefused,
+      Metrics metrics,
+      LongSupplier nanoTime) {
+    Topology topology = new Topology(config.partitions());
+    Broker broker = new Broker(urls, connectionName);
+    Publisher publisher = patiently(broker, topology, config, metrics, nanoTime);
+    InstantSource clock = InstantSource.system();
+    DeadLetters dead = new DeadLetters(new Link(broker, "parking"), topology, clock, metrics);
+    Readers readers =
+        new Readers(new Link(broker, "reading"), topology, dead, prefetchFrames, onRefused, clock);
+    QueueDepth depth = new QueueDepth(topology, () -> readers.line().or(publisher::line));
+    publisher.start();
+    depth.start();
+    metrics.ingestWindow(publisher, Publisher::depth, Publisher::ageSeconds);
+    metrics.ingestQueue(readers, Readers::heldDrafts, Readers::ageSeconds);
+    metrics.ingestFrames(depth, QueueDepth::frames);
+    return new RabbitIngestLog(topology, publisher, readers, depth);
+  }
+
+  @Override
+  public CompletionStage<Receipt> append(Draft draft) {
+    int partition = Partitions.of(draft.roomId(), topology.partitions());
+    return publisher.append(partition, FrameCodec.encode(draft));
+  }
+
+  /** False without a connection, and while the broker is short of memory or disk. */
+  @Override
+  public boolean isReady() {
+    return publisher.isReady();
+  }
+
+  @Override
+  public int partitions() {
+    return topology.partitions();
+  }
+
+  @Override
+  public PartitionReader open(int partition) throws InterruptedException {
+    return readers.open(partition);
+  }
+
+  /**
+   * Refuses appends from now on, waits for the confirms of those in flight for as long as a receipt
+   * may take, and answers busy to the rest. Readers that are open may finish: what they need is
+   * closed with the last of them. So: close the log first, the worker after it, or the other way.
+   */
+  @Override
+  public void close() {
+    if (closed.compareAndSet(false, true)) {
+      depth.close();
+      publisher.close();
+      readers.close();
+    }
+  }
+
+  private static Publisher patiently(
+      Broker broker,
+      Topology topology,
+      IngestConfig config,
+      Metrics metrics,
+      LongSupplier nanoTime) {
+    Backoff backoff =
+        new Backoff(Duration.ofMillis(250), Duration.ofSeconds(1), RandomGenerator.getDefault());
+    long end = System.nanoTime() + PATIENCE.toNanos();
+    while (true) {
+      try {
+        return new Publisher(broker, topology, config, metrics, nanoTime);
+      } catch (AuthenticationFailureException e) {
+        throw new UnusableBrokerException("RabbitMQ refuses the user named in rabbit.urls", e);
+      } catch (IOException | ShutdownSignalException e) {
+        if (System.nanoTime() > end) {
+          throw new UnusableBrokerException(
+              "no RabbitMQ of rabbit.urls can be used: " + Line.why(e), e);
+        }
+        LOG.info("RabbitMQ does not answer yet: {}", Line.why(e));
+        pause(backoff.next());
+      }
+    }
+  }
+
+  private static void pause(Duration time) {
+    try {
+      Thread.sleep(time);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new UnusableBrokerException("interrupted while waiting for RabbitMQ", e);
+    }
+  }
+}

@@ -1,0 +1,130 @@
+package io.kodama.core.ingest.rabbit;
+
+import com.rabbitmq.client.ShutdownSignalException;
+import io.kodama.core.ingest.IngestBatch.Refused;
+import io.kodama.core.ingest.ReaderClosedException;
+import io.kodama.platform.runtime.Backoff;
+import io.kodama.platform.runtime.Reminder;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The reading side: one connection for all readers of this process, opened with the first of them,
+ * a channel for each. Any thread.
+ */
+final class Readers implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Readers.class);
+
+  private final Link link;
+  private final Topology topology;
+  private final DeadLetters dead;
+  private final int prefetchFrames;
+  private final Consumer<Refused> onRefused;
+  private final InstantSource clock;
+  private final Set<RabbitPartitionReader> open = ConcurrentHashMap.newKeySet();
+  private final Reminder reminder = new Reminder();
+  private volatile boolean closing;
+
+  /**
+   * @param link becomes this object's to close, as does {@code dead}
+   */
+  Readers(
+      Link link,
+      Topology topology,
+      DeadLetters dead,
+      int prefetchFrames,
+      Consumer<Refused> onRefused,
+      InstantSource clock) {
+    this.link = link;
+    this.topology = topology;
+    this.dead = dead;
+    this.prefetchFrames = prefetchFrames;
+    this.onRefused = onRefused;
+    this.clock = clock;
+  }
+
+  /** Blocks while the broker is away. */
+  RabbitPartitionReader open(int partition) throws InterruptedException {
+    Objects.checkIndex(partition, topology.partitions());
+    Backoff backoff =
+        new Backoff(Duration.ofMillis(100), Duration.ofSeconds(1), RandomGenerator.getDefault());
+    while (!closing) {
+      Line line = link.open();
+      try {
+        return consume(partition, line);
+      } catch (IOException | ShutdownSignalException e) {
+        if (reminder.isDue()) {
+          LOG.warn("partition {} cannot be read: {}", partition, Line.why(e));
+        }
+        Thread.sleep(backoff.next());
+      }
+    }
+    throw new ReaderClosedException("the ingest log is closed", null);
+  }
+
+  /** The open reading connection, if there is one. */
+  Optional<Line> line() {
+    return link.current();
+  }
+
+  /** Drafts that readers of this process have taken and not settled. */
+  int heldDrafts() {
+    return open.stream().mapToInt(RabbitPartitionReader::heldDrafts).sum();
+  }
+
+  /** How long ago the oldest of them was accepted, by the clocks of both nodes. */
+  double ageSeconds() {
+    long oldest = open.stream().mapToLong(RabbitPartitionReader::oldestMillis).min().orElse(0);
+    return oldest == 0 || oldest == Long.MAX_VALUE ? 0 : Math.max(0, clock.millis() - oldest) / 1e3;
+  }
+
+  /**
+   * No new reader from now on; the connections are closed with the last open reader, so that a
+   * worker can settle what it has in hand. Idempotent.
+   */
+  @Override
+  public void close() {
+    closing = true;
+    closeWhenUnused();
+  }
+
+  private RabbitPartitionReader consume(int partition, Line line) throws IOException {
+    topology.declarePartition(line, partition);
+    RabbitPartitionReader reader =
+        RabbitPartitionReader.open(
+            partition,
+            line,
+            topology.queue(partition),
+            prefetchFrames,
+            dead,
+            onRefused,
+            this::closed);
+    open.add(reader);
+    if (closing) {
+      reader.close();
+    }
+    return reader;
+  }
+
+  private void closed(RabbitPartitionReader reader) {
+    open.remove(reader);
+    closeWhenUnused();
+  }
+
+  private void closeWhenUnused() {
+    if (closing && open.isEmpty()) {
+      link.close();
+      dead.close();
+    }
+  }
+}

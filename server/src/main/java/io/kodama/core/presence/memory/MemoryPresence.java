@@ -1,0 +1,209 @@
+package io.kodama.core.presence.memory;
+
+import io.kodama.core.presence.Presence;
+import io.kodama.model.DeviceId;
+import io.kodama.model.UserId;
+import io.kodama.platform.config.PresenceConfig;
+import io.kodama.platform.runtime.HandOver;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Presence of the only process there is: sessions end with the process, so there is nothing to
+ * renew. All state is under one lock, held for map operations only. A timer ends graces and gathers
+ * changes; states are read where they are handed over, on a thread of its own.
+ */
+public final class MemoryPresence implements Presence {
+
+  /**
+   * How many users that are offline are remembered for their last-seen time; the oldest are
+   * forgotten first.
+   */
+  private static final int MAX_REMEMBERED = 100_000;
+
+  private static final Duration COALESCED = Duration.ofMillis(200);
+
+  private final PresenceConfig config;
+  private final int maxDevices;
+  private final InstantSource clock;
+  private final ScheduledExecutorService timer;
+  private final HandOver handOver = new HandOver("presence");
+  private final Map<UserId, User> users = new HashMap<>();
+  private final Map<UserId, Instant> lastSeen = new LinkedHashMap<>();
+  private final Set<UserId> watched = new HashSet<>();
+
+  /** Watched users whose change waits to be told. */
+  private final Set<UserId> changed = new HashSet<>();
+
+  private @Nullable Consumer<Status> listener;
+  private boolean closed;
+
+  private static final class User {
+    final Map<DeviceId, Session> devices = new HashMap<>();
+
+    /** Counts comings and goings, so that a grace knows whether it is still the latest. */
+    int turns;
+  }
+
+  /**
+   * @param maxDevices most sessions of one user
+   */
+  public MemoryPresence(PresenceConfig config, int maxDevices, InstantSource clock) {
+    this(
+        config,
+        maxDevices,
+        clock,
+        Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("presence-timer").daemon().factory()));
+  }
+
+  /** Uses the given timer, which {@link #close} shuts down. */
+  MemoryPresence(
+      PresenceConfig config, int maxDevices, InstantSource clock, ScheduledExecutorService timer) {
+    this.config = config;
+    this.maxDevices = maxDevices;
+    this.clock = clock;
+    this.timer = timer;
+  }
+
+  @Override
+  public CompletionStage<Connected> connect(Session session) {
+    return unlessClosed(() -> start(session));
+  }
+
+  private Connected start(Session session) {
+    User user = users.get(session.userId());
+    if (user != null
+        && !user.devices.containsKey(session.deviceId())
+        && user.devices.size() >= maxDevices) {
+      return new Connected.TooManyDevices(maxDevices);
+    }
+    if (user == null) {
+      user = new User();
+      users.put(session.userId(), user);
+      noteChange(session.userId());
+    }
+    user.turns++;
+    return new Connected.Live(user.devices.put(session.deviceId(), session));
+  }
+
+  @Override
+  public synchronized void disconnect(Session session) {
+    User user = users.get(session.userId());
+    if (closed
+        || user == null
+        || !user.devices.remove(session.deviceId(), session)
+        || !user.devices.isEmpty()) {
+      return;
+    }
+    int turn = ++user.turns;
+    remember(session.userId());
+    timer.schedule(
+        () -> depart(session.userId(), turn), config.grace().toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private synchronized void depart(UserId id, int turn) {
+    User user = users.get(id);
+    if (user != null && user.turns == turn) {
+      users.remove(id);
+      noteChange(id);
+    }
+  }
+
+  private void remember(UserId id) {
+    lastSeen.remove(id);
+    lastSeen.put(id, clock.instant());
+    if (lastSeen.size() > MAX_REMEMBERED) {
+      lastSeen.remove(lastSeen.keySet().iterator().next());
+    }
+  }
+
+  private void noteChange(UserId id) {
+    if (!closed && watched.contains(id) && changed.add(id)) {
+      timer.schedule(
+          () -> handOver.run(() -> tell(id)), COALESCED.toMillis(), TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void tell(UserId id) {
+    Consumer<Status> told;
+    Status latest;
+    synchronized (this) {
+      told = changed.remove(id) && watched.contains(id) ? listener : null;
+      latest = status(id);
+    }
+    if (told != null) {
+      told.accept(latest);
+    }
+  }
+
+  private synchronized Status status(UserId id) {
+    boolean online = users.containsKey(id);
+    return new Status(id, online, online ? clock.instant() : lastSeen.get(id));
+  }
+
+  @Override
+  public CompletionStage<List<Status>> statuses(Collection<UserId> ids) {
+    List<UserId> asked = List.copyOf(ids);
+    return handOver.call(() -> asked.stream().map(this::status).toList());
+  }
+
+  @Override
+  public CompletionStage<Void> watch(Collection<UserId> ids) {
+    return unlessClosed(
+        () -> {
+          watched.addAll(ids);
+          return null;
+        });
+  }
+
+  @Override
+  public synchronized void unwatch(Collection<UserId> ids) {
+    ids.forEach(watched::remove);
+  }
+
+  @Override
+  public synchronized void onChange(Consumer<Status> newListener) {
+    listener = newListener;
+  }
+
+  @Override
+  public CompletionStage<Long> onlineUsers() {
+    return unlessClosed(() -> (long) users.size());
+  }
+
+  @Override
+  public synchronized boolean isReady() {
+    return !closed;
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    timer.shutdownNow();
+    handOver.close();
+  }
+
+  private synchronized <T extends @Nullable Object> CompletionStage<T> unlessClosed(
+      Supplier<T> answer) {
+    return closed
+        ? CompletableFuture.failedFuture(new IllegalStateException("presence is closed"))
+        : CompletableFuture.completedFuture(answer.get());
+  }
+}

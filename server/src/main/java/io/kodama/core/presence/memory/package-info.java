@@ -1,0 +1,5 @@
+/** Adapter: presence within one process. */
+@NullMarked
+package io.kodama.core.presence.memory;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,171 @@
+package io.kodama.core.presence.redis;
+
+import io.kodama.core.presence.Presence.Status;
+import io.kodama.model.UserId;
+import io.kodama.platform.redis.RedisClients;
+import io.kodama.platform.runtime.HandOver;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells the listener of changes. A hint only says whom to look at; what is told was read after it,
+ * in one command for all who are due, so that the last state told is the latest whatever hints were
+ * late, repeated or lost. All who are watched are looked at anyway once in a while, and some time
+ * after a loss; nobody is told what everybody knows.
+ */
+final class Watches implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Watches.class);
+
+  /** How long changes of one user are gathered. */
+  private static final Duration COALESCED = Duration.ofMillis(200);
+
+  /**
+   * How long after a loss the states are compared: by then the other gateways have registered anew,
+   * and nobody blinks.
+   */
+  private static final Duration SETTLING = Duration.ofSeconds(3);
+
+  private static final Duration RETRY = Duration.ofSeconds(1);
+  private static final int CHUNK = 1000;
+
+  private final RedisClients redis;
+  private final States states;
+  private final HandOver handOver;
+  private final Duration auditPeriod;
+  private final Watchlist list = new Watchlist();
+  private final ChangeFeed feed;
+  private final AtomicBoolean reconnected = new AtomicBoolean();
+  private final AtomicBoolean looking = new AtomicBoolean();
+  private volatile @Nullable Consumer<Status> listener;
+  private final AtomicLong nextAuditNanos;
+  private volatile long nextRepairNanos;
+
+  /**
+   * @param auditPeriod how often all who are watched are looked at without a hint
+   */
+  Watches(RedisClients redis, States states, HandOver handOver, Duration auditPeriod) {
+    this.redis = redis;
+    this.states = states;
+    this.handOver = handOver;
+    this.auditPeriod = auditPeriod;
+    this.nextAuditNanos = new AtomicLong(redis.nanoTime() + auditPeriod.toNanos());
+    this.nextRepairNanos = redis.nanoTime();
+    this.feed =
+        new ChangeFeed(
+            redis,
+            user -> list.lookAt(user, redis.nanoTime(), COALESCED),
+            () -> {
+              compareLater();
+              reconnected.set(true);
+            });
+  }
+
+  void onChange(Consumer<Status> newListener) {
+    listener = newListener;
+  }
+
+  CompletableFuture<Void> watch(Collection<UserId> users) {
+    List<UserId> fresh = list.add(users);
+    return feed.follow(users.stream().map(Keys::changes).collect(Collectors.toSet()))
+        .thenCompose(followed -> baseline(fresh))
+        .exceptionally(
+            away -> {
+              long now = redis.nanoTime();
+              fresh.forEach(user -> list.lookAt(user, now, RETRY));
+              return null;
+            });
+  }
+
+  /** What changes are compared with, so that later looks tell changes only. */
+  private CompletableFuture<Void> baseline(List<UserId> fresh) {
+    return fresh.isEmpty()
+        ? CompletableFuture.completedFuture(null)
+        : handOver
+            .after(states.read(fresh), known -> tell(known, list::isNewsAtBeginning))
+            .thenAccept(known -> {});
+  }
+
+  void unwatch(Collection<UserId> users) {
+    list.remove(users);
+  }
+
+  /** Notes what was answered to somebody; on the thread that hands over. */
+  void answered(List<Status> statuses) {
+    list.answered(statuses);
+  }
+
+  /** Whether the connection was lost and came back since this was last asked. */
+  boolean wasReconnected() {
+    return reconnected.getAndSet(false);
+  }
+
+  /** Everything may have changed without a hint. */
+  void compareLater() {
+    nextAuditNanos.set(redis.nanoTime() + SETTLING.toNanos());
+  }
+
+  /** Looks at those who are due. Called every few milliseconds; one look at a time. */
+  void look() {
+    long now = redis.nanoTime();
+    if (now - nextRepairNanos > 0) {
+      nextRepairNanos = now + RETRY.toNanos();
+      feed.repair();
+    }
+    long audit = nextAuditNanos.get();
+    if (now - audit > 0 && nextAuditNanos.compareAndSet(audit, now + auditPeriod.toNanos())) {
+      list.lookAtAll(now);
+    }
+    if (looking.compareAndSet(false, true)) {
+      lookOnce();
+    }
+  }
+
+  private void lookOnce() {
+    List<UserId> taken = list.takeDue(CHUNK, redis.nanoTime());
+    if (taken.isEmpty()) {
+      looking.set(false);
+      return;
+    }
+    handOver
+        .after(states.read(taken), latest -> tell(latest, list::isNews))
+        .whenComplete(
+            (told, failure) -> {
+              if (failure == null) {
+                lookOnce();
+                return;
+              }
+              long now = redis.nanoTime();
+              taken.forEach(user -> list.lookAt(user, now, RETRY));
+              looking.set(false);
+            });
+  }
+
+  private void tell(List<Status> statuses, Predicate<Status> isNews) {
+    Consumer<Status> told = listener;
+    for (Status status : statuses) {
+      if (isNews.test(status) && told != null) {
+        try {
+          told.accept(status);
+        } catch (RuntimeException e) {
+          LOG.atError().setCause(e).addKeyValue("userId", status.userId()).log("a listener failed");
+        }
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    feed.close();
+  }
+}

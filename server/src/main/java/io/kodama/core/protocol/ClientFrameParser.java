@@ -1,0 +1,333 @@
+package io.kodama.core.protocol;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import io.kodama.core.live.Keep;
+import io.kodama.model.DeviceId;
+import io.kodama.model.FileId;
+import io.kodama.model.MessageText;
+import io.kodama.model.Placement;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads one frame. Never throws: what is not a frame is {@link ClientFrame.Malformed}. Unknown
+ * fields are ignored, nested ones too, within a bound of depth.
+ */
+public final class ClientFrameParser {
+
+  private static final int MAX_PAGE = 200;
+  private static final int DEFAULT_PAGE = 50;
+  private static final int UUID_LENGTH = 36;
+
+  private static final JsonFactory JSON =
+      JsonFactory.builder()
+          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+          .streamReadConstraints(
+              StreamReadConstraints.builder().maxNestingDepth(128).maxNumberLength(32).build())
+          .build();
+
+  private ClientFrameParser() {}
+
+  /** A field that is absent or of another kind than the frame needs. */
+  private static final class BadField extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    BadField(String message) {
+      super(message);
+    }
+  }
+
+  /** Reads the bytes of one text frame. */
+  public static ClientFrame parse(byte[] frame) {
+    Map<String, Object> fields;
+    try {
+      fields = fields(frame);
+    } catch (IOException e) {
+      return new ClientFrame.Malformed("the frame is not one JSON object", null);
+    }
+    try {
+      return typed(fields);
+    } catch (BadField e) {
+      return new ClientFrame.Malformed(
+          String.valueOf(e.getMessage()), clientIdText(fields), event(fields.get("type"), fields));
+    }
+  }
+
+  private static ClientFrame typed(Map<String, Object> fields) throws BadField {
+    String type = text(fields, "type");
+    return switch (type) {
+      case "hello" -> hello(fields);
+      case "send" -> send(fields);
+      case "sync" ->
+          new ClientFrame.Sync(
+              room(fields), roomText(fields), seq(fields, "after_seq"), limit(fields));
+      case "sync_changes" ->
+          new ClientFrame.SyncChanges(
+              room(fields),
+              roomText(fields),
+              seq(fields, "after_rev"),
+              fields.get("min_seq") == null ? 0 : seq(fields, "min_seq"),
+              limit(fields));
+      case "read" -> new ClientFrame.Read(room(fields), seq(fields, "seq"));
+      case "delivered" -> new ClientFrame.Delivered(room(fields), seq(fields, "seq"));
+      case "typing" -> new ClientFrame.Typing(room(fields), flag(fields, "is_typing"));
+      case "watch_presence" -> new ClientFrame.WatchPresence(users(fields));
+      case "ping" -> new ClientFrame.Ping();
+      case "watch" -> watch(fields);
+      case "event" -> event(fields);
+      default -> throw new BadField("unknown type");
+    };
+  }
+
+  private static ClientFrame hello(Map<String, Object> fields) throws BadField {
+    String device = text(fields, "device_id");
+    if (!DeviceId.isValid(device)) {
+      throw new BadField(DeviceId.RULE);
+    }
+    return new ClientFrame.Hello(
+        text(fields, "token"),
+        new DeviceId(device),
+        fields.containsKey("batch") && flag(fields, "batch"),
+        fields.containsKey("changes") && flag(fields, "changes"),
+        fields.containsKey("people") && flag(fields, "people"),
+        features(fields));
+  }
+
+  /** Earlier releases ignored this field, so a value of another type is not an error. */
+  private static List<Feature> features(Map<String, Object> fields) {
+    return fields.get("features") instanceof List<?> names ? Feature.named(names) : List.of();
+  }
+
+  private static ClientFrame send(Map<String, Object> fields) throws BadField {
+    String clientId = text(fields, "client_id");
+    UUID uuid =
+        uuid(clientId)
+            .orElseThrow(() -> new BadField("client_id must be a UUID in its canonical form"));
+    String type = fields.get("message_type") == null ? null : text(fields, "message_type");
+    List<FileId> files = fields.get("file_ids") == null ? List.of() : files(fields);
+    String content =
+        files.isEmpty() || fields.get("content") != null ? text(fields, "content") : "";
+    return new ClientFrame.Send(
+        uuid, clientId, room(fields), content, type, placement(fields), files);
+  }
+
+  private static List<FileId> files(Map<String, Object> fields) throws BadField {
+    if (!(fields.get("file_ids") instanceof List<?> texts)) {
+      throw new BadField("file_ids must be a list of strings");
+    }
+    Set<FileId> files = new LinkedHashSet<>();
+    for (Object text : texts) {
+      files.add(
+          FileId.parse((String) text)
+              .orElseThrow(() -> new BadField("file_ids holds what is no id of a file")));
+    }
+    return List.copyOf(files);
+  }
+
+  private static Placement placement(Map<String, Object> fields) throws BadField {
+    Placement placement =
+        new Placement(
+            fields.get("quote_seq") == null ? null : seq(fields, "quote_seq"),
+            fields.get("thread_seq") == null ? null : seq(fields, "thread_seq"),
+            fields.containsKey("in_room") && flag(fields, "in_room"),
+            fields.containsKey("quiet") && flag(fields, "quiet"));
+    return placement.isPlain() ? Placement.PLAIN : placement;
+  }
+
+  private static ClientFrame watch(Map<String, Object> fields) throws BadField {
+    if (!(fields.get("room_ids") instanceof List<?> texts)) {
+      throw new BadField("room_ids must be a list of strings");
+    }
+    Set<String> rooms = new LinkedHashSet<>();
+    for (Object text : texts) {
+      rooms.add(writable((String) text, "room_ids"));
+    }
+    return new ClientFrame.Watch(List.copyOf(rooms));
+  }
+
+  private static ClientFrame event(Map<String, Object> fields) throws BadField {
+    Keep keep = Keep.NO;
+    if (fields.get("keep") != null) {
+      keep =
+          Keep.parse(text(fields, "keep"))
+              .orElseThrow(() -> new BadField("keep must be last or here"));
+    }
+    if (!(fields.get("data") instanceof RawJson data)) {
+      throw new BadField("an event needs data");
+    }
+    return new ClientFrame.Event(
+        room(fields), roomText(fields), writable(text(fields, "name"), "name"), data, keep);
+  }
+
+  private static int limit(Map<String, Object> fields) throws BadField {
+    long limit = fields.get("limit") == null ? DEFAULT_PAGE : seq(fields, "limit");
+    if (limit < 1 || limit > MAX_PAGE) {
+      throw new BadField("limit must be 1 to " + MAX_PAGE);
+    }
+    return (int) limit;
+  }
+
+  private static String roomText(Map<String, Object> fields) throws BadField {
+    return writable(text(fields, "room_id"), "room_id");
+  }
+
+  /** A text that an answer can repeat. */
+  private static String writable(String text, String name) throws BadField {
+    if (MessageText.check(null, text) == MessageText.Check.NOT_TEXT) {
+      throw new BadField(name + " holds a NUL or a lone surrogate");
+    }
+    return text;
+  }
+
+  private static Optional<RoomId> room(Map<String, Object> fields) throws BadField {
+    return RoomId.parse(text(fields, "room_id"));
+  }
+
+  private static List<UserId> users(Map<String, Object> fields) throws BadField {
+    if (!(fields.get("user_ids") instanceof List<?> texts)) {
+      throw new BadField("user_ids must be a list of strings");
+    }
+    List<UserId> users = new ArrayList<>(texts.size());
+    for (Object text : texts) {
+      UserId.parse((String) text).ifPresent(users::add);
+    }
+    return users;
+  }
+
+  private static String text(Map<String, Object> fields, String name) throws BadField {
+    if (fields.get(name) instanceof String text) {
+      return text;
+    }
+    throw new BadField(name + " must be a string");
+  }
+
+  private static long seq(Map<String, Object> fields, String name) throws BadField {
+    if (fields.get(name) instanceof Long number && number >= 0) {
+      return number;
+    }
+    throw new BadField(name + " must be a whole number from 0 up");
+  }
+
+  private static boolean flag(Map<String, Object> fields, String name) throws BadField {
+    if (fields.get(name) instanceof Boolean flag) {
+      return flag;
+    }
+    throw new BadField(name + " must be true or false");
+  }
+
+  private static ClientFrame.@Nullable Named event(
+      @Nullable Object type, Map<String, Object> fields) {
+    return "event".equals(type)
+        ? new ClientFrame.Named(
+            readable(fields.get("room_id")).orElse(null), readable(fields.get("name")).orElse(null))
+        : null;
+  }
+
+  private static Optional<String> readable(@Nullable Object value) {
+    return value instanceof String text
+            && MessageText.check(null, text) != MessageText.Check.NOT_TEXT
+        ? Optional.of(text)
+        : Optional.empty();
+  }
+
+  private static @Nullable String clientIdText(Map<String, Object> fields) {
+    return fields.get("client_id") instanceof String id && uuid(id).isPresent() ? id : null;
+  }
+
+  /** Reads the canonical form, in small or capital letters, and no other. */
+  private static Optional<UUID> uuid(String text) {
+    if (text.length() != UUID_LENGTH) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(UUID.fromString(text))
+          .filter(uuid -> uuid.toString().equalsIgnoreCase(text));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Map<String, Object> fields(byte[] frame) throws IOException {
+    try (JsonParser parser = JSON.createParser(frame)) {
+      if (parser.nextToken() != JsonToken.START_OBJECT) {
+        throw new IOException("not an object");
+      }
+      Map<String, Object> fields = new HashMap<>();
+      while (parser.nextToken() == JsonToken.FIELD_NAME) {
+        String name = parser.currentName();
+        Object value = name.equals("data") ? raw(parser, frame) : value(parser);
+        if (value != null) {
+          fields.put(name, value);
+        }
+      }
+      if (parser.nextToken() != null) {
+        throw new IOException("more than one value");
+      }
+      return fields;
+    }
+  }
+
+  private static RawJson raw(JsonParser parser, byte[] frame) throws IOException {
+    JsonToken token = parser.nextToken();
+    if (token == null) {
+      throw new IOException("cut short");
+    }
+    int from = (int) parser.currentTokenLocation().getByteOffset();
+    parser.skipChildren();
+    parser.finishToken();
+    return RawJson.of(frame, from, (int) parser.currentLocation().getByteOffset());
+  }
+
+  /** The values that frames are made of; anything else is as good as absent. */
+  private static @Nullable Object value(JsonParser parser) throws IOException {
+    return switch (parser.nextToken()) {
+      case VALUE_STRING -> parser.getText();
+      case VALUE_TRUE -> true;
+      case VALUE_FALSE -> false;
+      case VALUE_NUMBER_INT ->
+          parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
+              ? null
+              : parser.getLongValue();
+      case START_ARRAY -> texts(parser);
+      case START_OBJECT -> {
+        parser.skipChildren();
+        yield null;
+      }
+      case null -> throw new IOException("cut short");
+      default -> null;
+    };
+  }
+
+  private static @Nullable List<String> texts(JsonParser parser) throws IOException {
+    List<String> texts = new ArrayList<>();
+    boolean only = true;
+    for (JsonToken token = parser.nextToken();
+        token != JsonToken.END_ARRAY;
+        token = parser.nextToken()) {
+      if (token == null) {
+        throw new IOException("cut short");
+      }
+      if (token == JsonToken.VALUE_STRING) {
+        texts.add(parser.getText());
+      } else {
+        only = false;
+        parser.skipChildren();
+      }
+    }
+    return only ? texts : null;
+  }
+}

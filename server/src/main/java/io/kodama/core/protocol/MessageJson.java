@@ -1,0 +1,173 @@
+package io.kodama.core.protocol;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.kodama.model.Attachment;
+import io.kodama.model.Button;
+import io.kodama.model.Mention;
+import io.kodama.model.Message;
+import io.kodama.model.Placement;
+import io.kodama.model.Reaction;
+import io.kodama.model.Replies;
+import io.kodama.model.Revision;
+import io.kodama.model.UserId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+
+/** The one shape of a message, in frames and in REST answers. */
+public final class MessageJson {
+
+  private MessageJson() {}
+
+  /** Writes the fields of a message into the object that is open. */
+  public static void writeFields(JsonGenerator json, Message message) throws IOException {
+    json.writeStringField("room_id", message.roomId().toString());
+    json.writeNumberField("seq", message.seq());
+    json.writeStringField("message_id", message.messageId().toString());
+    json.writeStringField("user_id", message.userId().toString());
+    json.writeStringField("client_id", message.clientId().toString());
+    json.writeStringField("content", message.content());
+    json.writeStringField("message_type", message.messageType());
+    json.writeStringField("timestamp", Timestamps.format(message.timestamp()));
+    if (!message.placement().isPlain()) {
+      writePlacement(json, message.placement());
+    }
+    if (!message.mentions().isEmpty()) {
+      writeMentions(json, message.mentions());
+    }
+    if (!message.files().isEmpty()) {
+      json.writeArrayFieldStart("files");
+      for (Attachment file : message.files()) {
+        json.writeStartObject();
+        writeFields(json, file);
+        json.writeEndObject();
+      }
+      json.writeEndArray();
+    }
+    if (!message.buttons().isEmpty()) {
+      writeButtons(json, message.buttons());
+    }
+    if (message.revision().rev() > 0 || message.revision().editedAt() != null) {
+      writeRevision(json, message.revision());
+    }
+  }
+
+  private static void writeButtons(JsonGenerator json, List<Button> buttons) throws IOException {
+    json.writeArrayFieldStart("buttons");
+    for (Button button : buttons) {
+      json.writeStartObject();
+      json.writeStringField("id", button.id());
+      json.writeStringField("label", button.label());
+      if (button.style() != null) {
+        json.writeStringField("style", button.style().name().toLowerCase(Locale.ROOT));
+      }
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+  }
+
+  /** Writes the fields of a file into the object that is open. */
+  public static void writeFields(JsonGenerator json, Attachment file) throws IOException {
+    json.writeStringField("file_id", file.fileId().toString());
+    json.writeStringField("name", file.name());
+    json.writeStringField("content_type", file.contentType());
+    json.writeNumberField("size", file.size());
+    if (file.shape() != null) {
+      json.writeNumberField("width", file.shape().width());
+      json.writeNumberField("height", file.shape().height());
+    }
+    if (file.durationMs() != null) {
+      json.writeNumberField("duration_ms", file.durationMs());
+    }
+    if (!file.previews().isEmpty()) {
+      json.writeArrayFieldStart("preview");
+      for (int width : file.previews()) {
+        json.writeNumber(width);
+      }
+      json.writeEndArray();
+    }
+  }
+
+  private static void writePlacement(JsonGenerator json, Placement placement) throws IOException {
+    if (placement.quoteSeq() != null) {
+      json.writeNumberField("quote_seq", placement.quoteSeq());
+    }
+    if (placement.threadSeq() != null) {
+      json.writeNumberField("thread_seq", placement.threadSeq());
+    }
+    if (placement.inRoom()) {
+      json.writeBooleanField("in_room", true);
+    }
+    if (placement.quiet()) {
+      json.writeBooleanField("quiet", true);
+    }
+  }
+
+  private static void writeMentions(JsonGenerator json, List<Mention> mentions) throws IOException {
+    json.writeArrayFieldStart("mentions");
+    for (Mention mention : mentions) {
+      json.writeStartObject();
+      json.writeNumberField("from", mention.from());
+      json.writeNumberField("to", mention.to());
+      if (mention.userId() != null) {
+        json.writeStringField("user_id", mention.userId().toString());
+      }
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+  }
+
+  private static void writeRevision(JsonGenerator json, Revision revision) throws IOException {
+    json.writeNumberField("rev", revision.rev());
+    if (revision.editedAt() != null) {
+      json.writeStringField("edited_at", Timestamps.format(revision.editedAt()));
+    }
+    if (revision.pinnedAt() != null) {
+      json.writeStringField("pinned_at", Timestamps.format(revision.pinnedAt()));
+    }
+    if (!revision.reactions().isEmpty()) {
+      json.writeArrayFieldStart("reactions");
+      for (Reaction reaction : revision.reactions()) {
+        write(json, reaction);
+      }
+      json.writeEndArray();
+    }
+    if (revision.replies() != null) {
+      write(json, revision.replies());
+    }
+  }
+
+  private static void write(JsonGenerator json, Replies replies) throws IOException {
+    json.writeObjectFieldStart("replies");
+    json.writeNumberField("count", replies.count());
+    json.writeNumberField("last_seq", replies.lastSeq());
+    json.writeStringField("last_at", Timestamps.format(replies.lastAt()));
+    writeUsers(json, replies.userIds());
+    json.writeEndObject();
+  }
+
+  private static void writeUsers(JsonGenerator json, List<UserId> users) throws IOException {
+    json.writeArrayFieldStart("user_ids");
+    for (UserId user : users) {
+      json.writeString(user.toString());
+    }
+    json.writeEndArray();
+  }
+
+  private static void write(JsonGenerator json, Reaction reaction) throws IOException {
+    json.writeStartObject();
+    json.writeStringField("reaction", reaction.reaction());
+    json.writeNumberField("count", reaction.count());
+    writeUsers(json, reaction.userIds());
+    if (reaction.mine() != null) {
+      json.writeBooleanField("mine", reaction.mine());
+    }
+    json.writeEndObject();
+  }
+
+  public static void write(JsonGenerator json, Message message) throws IOException {
+    json.writeStartObject();
+    writeFields(json, message);
+    json.writeEndObject();
+  }
+}

@@ -1,0 +1,66 @@
+package io.kodama.core.protocol;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.kodama.core.store.Profile;
+import io.kodama.core.store.Profile.Status;
+import io.kodama.core.store.Profile.WorkingHours;
+import java.io.IOException;
+import java.time.DayOfWeek;
+
+/** The one shape of what people tell of themselves, in frames and in REST answers. */
+public final class ProfileJson {
+
+  /** Where pictures are; their ids follow. */
+  private static final String PICTURES = "/api/v1/pictures/";
+
+  private ProfileJson() {}
+
+  /** Writes the fields that there are into the object of a user, which is open. */
+  public static void writeFields(JsonGenerator json, Profile profile) throws IOException {
+    if (profile.bot()) {
+      json.writeBooleanField("bot", true);
+    }
+    if (profile.deactivated()) {
+      json.writeBooleanField("deactivated", true);
+    }
+    if (profile.reading() != null) {
+      json.writeStringField("reading", profile.reading());
+    }
+    if (profile.pictureId() != null) {
+      json.writeStringField("picture_url", PICTURES + profile.pictureId());
+    }
+    if (profile.status() != null) {
+      write(json, profile.status());
+    }
+    if (profile.workingHours() != null) {
+      write(json, profile.workingHours());
+    }
+  }
+
+  private static void write(JsonGenerator json, Status status) throws IOException {
+    json.writeObjectFieldStart("status");
+    if (status.emoji() != null) {
+      json.writeStringField("emoji", status.emoji());
+    }
+    if (status.text() != null) {
+      json.writeStringField("text", status.text());
+    }
+    if (status.until() != null) {
+      json.writeStringField("until", Timestamps.format(status.until()));
+    }
+    json.writeEndObject();
+  }
+
+  private static void write(JsonGenerator json, WorkingHours hours) throws IOException {
+    json.writeObjectFieldStart("working_hours");
+    json.writeArrayFieldStart("days");
+    for (DayOfWeek day : hours.days().stream().sorted().toList()) {
+      json.writeNumber(day.getValue());
+    }
+    json.writeEndArray();
+    json.writeStringField("from", hours.from().toString());
+    json.writeStringField("to", hours.to().toString());
+    json.writeStringField("time_zone", hours.zone().getId());
+    json.writeEndObject();
+  }
+}

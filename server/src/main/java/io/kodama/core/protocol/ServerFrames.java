@@ -1,0 +1,315 @@
+package io.kodama.core.protocol;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.util.ByteArrayBuilder;
+import io.kodama.core.store.RoomHead;
+import io.kodama.core.user.ProfileStore.Person;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.model.DeviceId;
+import io.kodama.model.Message;
+import io.kodama.model.MessageText;
+import io.kodama.model.Role;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The server's frames, as the UTF-8 bytes of one JSON object each. The arrays are shared and must
+ * not be changed.
+ */
+public final class ServerFrames {
+
+  private static final JsonFactory JSON = new JsonFactory();
+
+  private ServerFrames() {}
+
+  /** What a welcome says of a room. */
+  public record WelcomeRoom(RoomId roomId, RoomHead head, long readSeq) {}
+
+  /** What a welcome says. */
+  public record Welcome(
+      UserId userId,
+      DeviceId deviceId,
+      String sessionId,
+      String serverId,
+      Duration heartbeat,
+      List<WelcomeRoom> rooms,
+      boolean moreRooms,
+      List<Feature> features) {}
+
+  private interface Body {
+    void write(JsonGenerator json) throws IOException;
+  }
+
+  public static byte[] welcome(Welcome welcome) {
+    return frame(
+        "welcome",
+        json -> {
+          json.writeStringField("user_id", welcome.userId().toString());
+          json.writeStringField("device_id", welcome.deviceId().toString());
+          json.writeStringField("session_id", welcome.sessionId());
+          json.writeStringField("server_id", welcome.serverId());
+          json.writeNumberField("heartbeat_ms", welcome.heartbeat().toMillis());
+          json.writeNumberField("max_content", MessageText.MAX_CODE_POINTS);
+          json.writeNumberField("max_content_other", MessageText.MAX_OTHER_BYTES);
+          json.writeArrayFieldStart("rooms");
+          for (WelcomeRoom room : welcome.rooms()) {
+            json.writeStartObject();
+            json.writeStringField("room_id", room.roomId().toString());
+            json.writeNumberField("last_seq", room.head().seq());
+            json.writeNumberField("read_seq", room.readSeq());
+            json.writeNumberField("last_rev", room.head().rev());
+            json.writeEndObject();
+          }
+          json.writeEndArray();
+          if (welcome.moreRooms()) {
+            json.writeBooleanField("more_rooms", true);
+          }
+          if (!welcome.features().isEmpty()) {
+            json.writeArrayFieldStart("features");
+            for (Feature feature : welcome.features()) {
+              json.writeString(feature.wireName());
+            }
+            json.writeEndArray();
+          }
+        });
+  }
+
+  public static byte[] ack(String clientId, Instant timestamp) {
+    return frame(
+        "ack",
+        json -> {
+          json.writeStringField("client_id", clientId);
+          json.writeStringField("timestamp", Timestamps.format(timestamp));
+        });
+  }
+
+  /** What an error is about, as far as the frame that it answers said it. */
+  public record Subject(@Nullable String clientId, @Nullable String roomId, @Nullable String name) {
+
+    public static final Subject NONE = new Subject(null, null);
+
+    /** About no event, which alone has a name. */
+    public Subject(@Nullable String clientId, @Nullable String roomId) {
+      this(clientId, roomId, null);
+    }
+  }
+
+  /**
+   * @param retryAfter when the same may succeed; null when never, or when not known
+   */
+  public static byte[] error(
+      ErrorCode code, String message, Subject subject, @Nullable Duration retryAfter) {
+    return frame(
+        "error",
+        json -> {
+          json.writeStringField("code", code.wire());
+          json.writeStringField("message", message);
+          if (subject.clientId() != null) {
+            json.writeStringField("client_id", subject.clientId());
+          }
+          if (subject.roomId() != null) {
+            json.writeStringField("room_id", subject.roomId());
+          }
+          if (subject.name() != null) {
+            json.writeStringField("name", subject.name());
+          }
+          if (retryAfter != null) {
+            json.writeNumberField("retry_after_ms", Math.max(1, retryAfter.toMillis()));
+          }
+        });
+  }
+
+  public static byte[] message(Message message) {
+    return frame("message", json -> MessageJson.writeFields(json, message));
+  }
+
+  /**
+   * @param rev up to which change of the room the messages are as they are now
+   */
+  public static byte[] sync(RoomId room, List<Message> messages, boolean hasMore, long rev) {
+    return frame(
+        "sync",
+        json -> {
+          json.writeStringField("room_id", room.toString());
+          writeMessages(json, messages);
+          json.writeBooleanField("has_more", hasMore);
+          json.writeNumberField("rev", rev);
+        });
+  }
+
+  /** What brings a client from one {@code rev} of a room to another. */
+  public static byte[] changes(
+      RoomId room, long afterRev, long rev, List<Message> messages, boolean hasMore) {
+    return frame(
+        "changes",
+        json -> {
+          json.writeStringField("room_id", room.toString());
+          json.writeNumberField("after_rev", afterRev);
+          json.writeNumberField("rev", rev);
+          writeMessages(json, messages);
+          if (hasMore) {
+            json.writeBooleanField("has_more", true);
+          }
+        });
+  }
+
+  private static void writeMessages(JsonGenerator json, List<Message> messages) throws IOException {
+    json.writeArrayFieldStart("messages");
+    for (Message message : messages) {
+      MessageJson.write(json, message);
+    }
+    json.writeEndArray();
+  }
+
+  public static byte[] read(RoomId room, UserId user, long seq) {
+    return frame(
+        "read",
+        json -> {
+          json.writeStringField("room_id", room.toString());
+          json.writeStringField("user_id", user.toString());
+          json.writeNumberField("seq", seq);
+        });
+  }
+
+  /** Of the reader's own devices: messages were marked unread. */
+  public static byte[] unread(RoomId room, long readSeq, long unread) {
+    return frame(
+        "unread",
+        json -> {
+          json.writeStringField("room_id", room.toString());
+          json.writeNumberField("read_seq", readSeq);
+          json.writeNumberField("unread", unread);
+        });
+  }
+
+  public static byte[] state(String changed, @Nullable RoomId room) {
+    return frame(
+        "state",
+        json -> {
+          json.writeStringField("changed", changed);
+          if (room != null) {
+            json.writeStringField("room_id", room.toString());
+          }
+        });
+  }
+
+  public static byte[] typing(RoomId room, UserId user, boolean isTyping) {
+    return frame(
+        "typing",
+        json -> {
+          json.writeStringField("room_id", room.toString());
+          json.writeStringField("user_id", user.toString());
+          json.writeBooleanField("is_typing", isTyping);
+        });
+  }
+
+  public static byte[] presence(UserId user, boolean online, @Nullable Instant lastSeen) {
+    return frame(
+        "presence",
+        json -> {
+          json.writeStringField("user_id", user.toString());
+          json.writeStringField("status", online ? "online" : "offline");
+          json.writeStringField("last_seen", lastSeen == null ? null : Timestamps.format(lastSeen));
+        });
+  }
+
+  /** How some users look to others from now on. */
+  public static byte[] people(List<Person> people) {
+    return frame(
+        "people",
+        json -> {
+          json.writeArrayFieldStart("users");
+          for (Person person : people) {
+            User user = person.user();
+            json.writeStartObject();
+            json.writeStringField("user_id", user.userId().toString());
+            json.writeStringField("username", user.username());
+            json.writeStringField("display_name", user.displayName());
+            if (user.isFormer()) {
+              json.writeBooleanField("former", true);
+            }
+            ProfileJson.writeFields(json, person.profile());
+            json.writeEndObject();
+          }
+          json.writeEndArray();
+        });
+  }
+
+  public static byte[] roomAdded(Room room) {
+    return roomChange(room.roomId(), "added", json -> writeRoom(json, room));
+  }
+
+  public static byte[] roomUpdated(Room room) {
+    return roomChange(room.roomId(), "updated", json -> writeRoom(json, room));
+  }
+
+  public static byte[] roleChanged(RoomId room, UserId user, Role role) {
+    return roomChange(
+        room,
+        "updated",
+        json -> {
+          json.writeStringField("user_id", user.toString());
+          json.writeStringField("role", role.name().toLowerCase(Locale.ROOT));
+        });
+  }
+
+  public static byte[] roomRemoved(RoomId room) {
+    return roomChange(room, "removed", json -> {});
+  }
+
+  public static byte[] roomDeleted(RoomId room) {
+    return roomChange(room, "deleted", json -> {});
+  }
+
+  public static byte[] reconnect(Duration after) {
+    return frame("reconnect", json -> json.writeNumberField("after_ms", after.toMillis()));
+  }
+
+  public static byte[] pong(Instant timestamp) {
+    return frame("pong", json -> json.writeStringField("timestamp", Timestamps.format(timestamp)));
+  }
+
+  private static byte[] roomChange(RoomId room, String change, Body body) {
+    return frame(
+        "room",
+        json -> {
+          json.writeStringField("room_id", room.toString());
+          json.writeStringField("change", change);
+          body.write(json);
+        });
+  }
+
+  private static void writeRoom(JsonGenerator json, Room room) throws IOException {
+    json.writeStringField("room_type", room.type().name().toLowerCase(Locale.ROOT));
+    json.writeStringField("name", room.name());
+    json.writeNumberField("members_count", room.membersCount());
+    json.writeNumberField("last_seq", room.lastSeq());
+    json.writeNumberField("last_rev", room.lastRev());
+    if (room.archived()) {
+      json.writeBooleanField("archived", true);
+    }
+  }
+
+  private static byte[] frame(String type, Body body) {
+    try (ByteArrayBuilder bytes = new ByteArrayBuilder(256)) {
+      try (JsonGenerator json = JSON.createGenerator(bytes)) {
+        json.writeStartObject();
+        json.writeStringField("type", type);
+        body.write(json);
+        json.writeEndObject();
+      }
+      return bytes.toByteArray();
+    } catch (IOException e) {
+      throw new UncheckedIOException("a frame in memory cannot fail to be written", e);
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** Adapter: receipts of a single process. */
+@NullMarked
+package io.kodama.core.receipts.memory;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,38 @@
+package io.kodama.core.rest;
+
+import io.kodama.feature.notifications.PushOffer;
+import io.kodama.platform.config.Origins;
+import io.kodama.platform.config.Rate;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * How the API is set up.
+ *
+ * @param maxRequests most requests being worked on at once; past it, 503
+ * @param trustedProxy whether what a peer address says of its clients' addresses is believed
+ * @param origins which web pages may call it
+ * @param publicUrl where people reach it, without a slash at the end; empty: where a caller does
+ * @param basePath what stands before all paths there
+ * @param receiptTimeout the ingest log's own bound; a sender waits a little longer than that
+ * @param accessTtl how long tokens are good that an administrator has made without naming a time
+ * @param login rate of sign-ins and registrations, for each address and each user name
+ * @param rooms rate of rooms a user may create
+ * @param messages rate of messages a user may send over HTTP
+ * @param eventBytes longest data of a live event
+ * @param push how notifications can reach devices
+ */
+public record ApiSettings(
+    int maxRequests,
+    Predicate<String> trustedProxy,
+    Origins origins,
+    Optional<String> publicUrl,
+    String basePath,
+    Duration receiptTimeout,
+    Duration accessTtl,
+    Rate login,
+    Rate rooms,
+    Rate messages,
+    int eventBytes,
+    PushOffer push) {}

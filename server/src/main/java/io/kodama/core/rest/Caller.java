@@ -1,0 +1,52 @@
+package io.kodama.core.rest;
+
+import io.kodama.core.store.Credential;
+import io.kodama.core.user.TokenStore.Right;
+import io.kodama.model.DeviceId;
+import io.kodama.model.UserId;
+import java.time.Instant;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The authenticated caller of a request. */
+public sealed interface Caller {
+
+  /** What the caller authenticated with. Links and tokens that it obtains depend on this. */
+  Credential credential();
+
+  /** A caller without a token. */
+  record Anonymous() implements Caller {
+    @Override
+    public Credential credential() {
+      return Credential.NONE;
+    }
+  }
+
+  /**
+   * A user or a bot.
+   *
+   * @param deviceId null if the token is valid for any device
+   * @param expiresAt when the caller's access ends; null if it can be renewed or does not expire
+   * @param mayRead false for an API key or a bot without the read right, whose responses must not
+   *     contain messages that it did not write
+   * @param application the API key that acts for the user; null for the user's own token
+   */
+  record Person(
+      UserId userId,
+      @Nullable DeviceId deviceId,
+      boolean admin,
+      boolean mayRead,
+      Credential credential,
+      @Nullable Instant expiresAt,
+      @Nullable Application application)
+      implements Caller {
+
+    /** The id of the caller's session; 0 for any other credential. */
+    public long signInId() {
+      return credential.sessionId();
+    }
+  }
+
+  /** The backend of an application, authenticated by an API key. */
+  record Application(String keyName, Set<Right> rights, Credential credential) implements Caller {}
+}

@@ -1,0 +1,132 @@
+package io.kodama.core.rest;
+
+import io.kodama.core.rest.Answer.Bytes;
+import io.kodama.core.rest.Answer.FilePart;
+import io.kodama.platform.blob.Source;
+import io.kodama.platform.http.Compression;
+import io.kodama.platform.http.SendBacklog;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An answer as it goes out. It is made off the event loop, since it may be megabytes, and written
+ * there.
+ *
+ * @param body null where there is none, or where it lies in a file
+ */
+public record EncodedAnswer(Answer answer, @Nullable Buffer body, boolean gzipped) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(EncodedAnswer.class);
+
+  /** In bytes; what is shorter fits into one packet. */
+  private static final int WORTH_COMPRESSING = 1400;
+
+  /** How long the rest of an unwanted body is taken in after the answer. */
+  static final Duration LINGER = Duration.ofSeconds(5);
+
+  /**
+   * Longer texts are compressed for who takes that: a list of rooms becomes a fifth, which a phone
+   * has half a second sooner. No page of somebody else can ask with a person's token and learn from
+   * the length of an answer, as in BREACH: tokens travel in headers.
+   */
+  static EncodedAnswer of(Answer answer, HttpServerRequest request) {
+    if (answer.body() == null) {
+      return new EncodedAnswer(answer, null, false);
+    }
+    if (answer.body() instanceof FilePart) {
+      return new EncodedAnswer(answer, null, false);
+    }
+    if (answer.body() instanceof Bytes file) {
+      return new EncodedAnswer(answer, file.bytes(), false);
+    }
+    byte[] json = Json.write(answer.body());
+    boolean gzipped =
+        json.length >= WORTH_COMPRESSING
+            && Compression.GZIP.isTaken(request.getHeader("Accept-Encoding"));
+    return new EncodedAnswer(
+        answer, Buffer.buffer(gzipped ? Compression.gzip(json) : json), gzipped);
+  }
+
+  /** Event loop; for short answers. */
+  public static void write(HttpServerRequest request, Answer answer) {
+    of(answer, request).write(request, LINGER);
+  }
+
+  /**
+   * Event loop.
+   *
+   * @param linger see {@link #LINGER}
+   */
+  void write(HttpServerRequest request, Duration linger) {
+    HttpServerResponse response = request.response();
+    if (response.ended() || response.closed()) {
+      return;
+    }
+    response.setStatusCode(answer.status());
+    response.putHeader("Cache-Control", "no-store");
+    answer.headers().forEach(response::putHeader);
+    if (answer.body() instanceof FilePart part) {
+      send(request, part);
+    } else if (body == null) {
+      response.end();
+    } else {
+      response.putHeader(
+          "Content-Type",
+          switch (answer.body()) {
+            case Bytes file -> file.contentType();
+            case Problem.Document _ -> "application/problem+json";
+            case null, default -> "application/json";
+          });
+      if (gzipped) {
+        response.putHeader("Content-Encoding", Compression.GZIP.coding());
+      }
+      response.end(body);
+    }
+    throwAwayTheRest(request, linger);
+  }
+
+  /**
+   * The kernel copies it; what fails under way ends the connection, which tells the reader. Files
+   * that lie elsewhere go through {@link Forwarder}.
+   */
+  private static void send(HttpServerRequest request, FilePart part) {
+    HttpServerResponse response = request.response();
+    response.putHeader("Content-Type", part.contentType());
+    response.putHeader("Content-Length", Long.toString(part.length()));
+    if (request.method().equals(HttpMethod.HEAD) || part.length() == 0) {
+      response.end();
+    } else if (part.file() instanceof Source.Local file) {
+      SendBacklog.limit(request);
+      response
+          .sendFile(file.path().toString(), part.from(), part.length())
+          .onFailure(
+              cut -> {
+                LOG.debug("a download ended early: {}", cut.toString());
+                request.connection().close();
+              });
+    }
+  }
+
+  /**
+   * What still comes of a body that nobody wants is read and dropped, so that its sender gets to
+   * the answer; a sender that goes on for long is cut off.
+   */
+  private static void throwAwayTheRest(HttpServerRequest request, Duration linger) {
+    if (request.isEnded()) {
+      return;
+    }
+    Vertx vertx = Vertx.currentContext().owner();
+    long timer = vertx.setTimer(linger.toMillis(), fired -> request.connection().close());
+    request.handler(dropped -> {});
+    request.endHandler(end -> vertx.cancelTimer(timer));
+    request.exceptionHandler(cut -> vertx.cancelTimer(timer));
+    request.resume();
+  }
+}

@@ -1,0 +1,242 @@
+package io.kodama.core.rest;
+
+import io.kodama.core.auth.AccountRules;
+import io.kodama.model.Button;
+import io.kodama.model.DeviceId;
+import io.kodama.model.EventsFrom;
+import io.kodama.model.FileId;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import io.kodama.model.VisibleText;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Fields of bodies, checked: each call returns a value or throws the {@link Problem} to answer. */
+public final class Fields {
+
+  /** Longest name of a room, in code points. */
+  static final int MAX_ROOM_NAME = 100;
+
+  /** What a channel is called until somebody names it. */
+  static final String UNNAMED_CHANNEL = "channel";
+
+  private static final int LONGEST_URL = 2_000;
+
+  private static final Set<String> LANGUAGES = Set.of("en", "ja");
+
+  private static final Pattern UUID_FORM =
+      Pattern.compile(
+          "[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}");
+
+  private Fields() {}
+
+  public static <T> T required(@Nullable T value, String name) {
+    if (value == null) {
+      throw Problem.invalid(name + " is missing");
+    }
+    return value;
+  }
+
+  public static String username(@Nullable String text) {
+    return AccountRules.username(required(text, "username")).orElseThrow(Fields::noUsername);
+  }
+
+  /** Of somebody who is to be made. */
+  public static String newUsername(@Nullable String text) {
+    return AccountRules.newUsername(required(text, "username")).orElseThrow(Fields::noUsername);
+  }
+
+  private static Problem noUsername() {
+    return Problem.invalid(
+        "username must be 1 to 64 letters, digits or . _ - and begin with a letter or digit");
+  }
+
+  public static String displayName(String text) {
+    return AccountRules.displayName(text)
+        .orElseThrow(
+            () ->
+                Problem.invalid(
+                    "display_name must be 1 to 64 characters, none a control character, and not"
+                        + " only invisible ones"));
+  }
+
+  /** An e-mail address; an empty text for none. */
+  public static String email(String text) {
+    return text.isEmpty()
+        ? text
+        : AccountRules.email(text)
+            .orElseThrow(() -> Problem.invalid("email must be an address such as a@b.example"));
+  }
+
+  /** Where another program is called. */
+  public static String url(String text) {
+    try {
+      URI url = URI.create(text.strip());
+      boolean isWeb = "https".equals(url.getScheme()) || "http".equals(url.getScheme());
+      if (isWeb
+          && url.getHost() != null
+          && url.getUserInfo() == null
+          && text.length() <= LONGEST_URL) {
+        return url.toString();
+      }
+    } catch (IllegalArgumentException e) {
+      throw Problem.invalid("url is no address");
+    }
+    throw Problem.invalid("url must begin with https:// and a host");
+  }
+
+  /** What can be pressed below a message. */
+  public static List<Button> buttons(@Nullable List<@Nullable ButtonFields> wanted) {
+    List<Button> buttons = new ArrayList<>();
+    for (ButtonFields one : wanted == null ? List.<@Nullable ButtonFields>of() : wanted) {
+      buttons.add(required(one, "buttons").button());
+    }
+    if (!Button.areGood(buttons)) {
+      throw Problem.invalid(
+          "buttons are at most %d, each with an id of its own and a label of 1 to %d characters"
+              .formatted(Button.MOST, Button.LONGEST));
+    }
+    return List.copyOf(buttons);
+  }
+
+  /** A button as it is sent. */
+  public record ButtonFields(@Nullable String id, @Nullable String label, @Nullable String style) {
+
+    private Button button() {
+      return new Button(required(id, "buttons.id"), required(label, "buttons.label"), style(style));
+    }
+
+    private static Button.@Nullable Style style(@Nullable String word) {
+      return switch (word) {
+        case null -> null;
+        case "primary" -> Button.Style.PRIMARY;
+        case "danger" -> Button.Style.DANGER;
+        default -> throw Problem.invalid("style must be primary or danger");
+      };
+    }
+  }
+
+  /** What a text to somebody is written in; English unless said. */
+  public static String language(@Nullable String text) {
+    String language = text == null ? "en" : text;
+    if (!LANGUAGES.contains(language)) {
+      throw Problem.invalid("language must be en or ja");
+    }
+    return language;
+  }
+
+  public static String newPassword(@Nullable String text, String name) {
+    String password = required(text, name);
+    if (!AccountRules.isPassword(password)) {
+      throw Problem.invalid(name + " must be 8 to 256 characters");
+    }
+    return password;
+  }
+
+  public static @Nullable DeviceId deviceOrNull(@Nullable String text) {
+    return text == null ? null : device(text);
+  }
+
+  public static DeviceId device(String text) {
+    if (!DeviceId.isValid(text)) {
+      throw Problem.invalid(DeviceId.RULE);
+    }
+    return new DeviceId(text);
+  }
+
+  public static UUID clientId(String text) {
+    if (!UUID_FORM.matcher(text).matches()) {
+      throw Problem.invalid("client_id must be a UUID in its canonical form");
+    }
+    return UUID.fromString(text);
+  }
+
+  public static RoomType roomType(@Nullable String text) {
+    return switch (required(text, "room_type")) {
+      case "direct" -> RoomType.DIRECT;
+      case "group" -> RoomType.GROUP;
+      case "channel" -> RoomType.CHANNEL;
+      default -> throw Problem.invalid("room_type must be direct, group or channel");
+    };
+  }
+
+  public static EventsFrom eventsFrom(String text) {
+    return switch (text) {
+      case "members" -> EventsFrom.MEMBERS;
+      case "admins" -> EventsFrom.ADMINS;
+      case "backend" -> EventsFrom.BACKEND;
+      default -> throw Problem.invalid("events_from must be members, admins or backend");
+    };
+  }
+
+  /**
+   * A room's name, as far as its type has one: a channel always, since people look for it by name;
+   * a group when it was given one; a direct room never.
+   */
+  public static @Nullable String roomName(@Nullable String text, RoomType type) {
+    return switch (type) {
+      case DIRECT -> null;
+      case GROUP -> text == null ? null : roomName(text);
+      case CHANNEL -> text == null ? UNNAMED_CHANNEL : roomName(text);
+    };
+  }
+
+  public static String roomName(String text) {
+    String name = VisibleText.name(text);
+    boolean wellFormed =
+        !VisibleText.isBlank(name)
+            && name.codePointCount(0, name.length()) <= MAX_ROOM_NAME
+            && name.codePoints().noneMatch(Character::isISOControl);
+    if (!wellFormed) {
+      throw Problem.invalid(
+          "name must be 1 to "
+              + MAX_ROOM_NAME
+              + " characters, none a control character, and not only invisible ones");
+    }
+    return name;
+  }
+
+  /** User ids, each once, in the order given. */
+  public static Set<UserId> users(@Nullable List<@Nullable String> ids, String name) {
+    Set<UserId> users = new LinkedHashSet<>();
+    for (String id : ids == null ? List.<@Nullable String>of() : ids) {
+      users.add(user(id, name));
+    }
+    return users;
+  }
+
+  public static RoomId room(String id, String name) {
+    return RoomId.parse(id).orElseThrow(() -> Problem.invalid(name + " must be the id of a room"));
+  }
+
+  public static UserId user(@Nullable String id, String name) {
+    return UserId.parse(id == null ? "" : id)
+        .orElseThrow(() -> Problem.invalid(name + " holds something that is no user id"));
+  }
+
+  /** File ids, each once, in the order given. */
+  public static List<FileId> files(@Nullable List<@Nullable String> ids) {
+    Set<FileId> files = new LinkedHashSet<>();
+    for (String id : ids == null ? List.<@Nullable String>of() : ids) {
+      files.add(
+          FileId.parse(id == null ? "" : id)
+              .orElseThrow(() -> Problem.invalid("file_ids holds something that is no file id")));
+    }
+    return List.copyOf(files);
+  }
+
+  public static long seq(@Nullable Long value, String name) {
+    long seq = required(value, name);
+    if (seq < 0) {
+      throw Problem.invalid(name + " must not be negative");
+    }
+    return seq;
+  }
+}

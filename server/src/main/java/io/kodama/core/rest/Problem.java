@@ -1,0 +1,231 @@
+package io.kodama.core.rest;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.feature.admin.SettingsRoutes;
+import io.kodama.feature.attachments.FileFigureStore.Held;
+import io.kodama.model.Message;
+import java.time.Duration;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request that is not granted, as the caller hears of it: problem details of RFC 9457. It is
+ * thrown by whoever finds out, and answered in one place; it has no stack trace, because it is no
+ * fault of ours.
+ */
+public final class Problem extends RuntimeException {
+
+  private static final long serialVersionUID = 1L;
+
+  /** Every {@code code} there is; the wire form is the name in lower case. */
+  public enum Code {
+    UNAUTHENTICATED(401, "No valid token"),
+    TOKEN_EXPIRED(401, "Token expired"),
+    WRONG_CREDENTIALS(401, "Wrong user name or password"),
+    SECOND_STEP_REQUIRED(401, "A code is needed too"),
+    INVALID_REFRESH_TOKEN(401, "Refresh token not valid"),
+    NOT_ALLOWED(403, "Not allowed"),
+    WRONG_PASSWORD(403, "Wrong password"),
+    WRONG_CODE(403, "Wrong code"),
+    PASSKEY_REFUSED(403, "Passkey not good"),
+    INVITE_INVALID(403, "Invitation not valid"),
+    REGISTRATION_CLOSED(403, "Registration is closed"),
+    RESET_INVALID(403, "Link not valid"),
+    IDENTITY_INVALID(403, "Sign-in not confirmed"),
+    IDENTITY_REFUSED(403, "Account not admitted"),
+    DEACTIVATED(403, "Account deactivated"),
+    NOT_FOUND(404, "Not found"),
+    METHOD_NOT_ALLOWED(405, "Method not allowed"),
+    REQUEST_TIMEOUT(408, "The request did not arrive in time"),
+    USERNAME_TAKEN(409, "User name taken"),
+    ALREADY_SET_UP(409, "Set up already"),
+    IDENTITY_TAKEN(409, "Opens another account"),
+    ONLY_WAY_IN(409, "The only way to sign in"),
+    LAST_ADMIN(409, "The last administrator"),
+    CHANGED(409, "Changed meanwhile"),
+    DELETED(409, "Deleted"),
+    TAKEN(409, "Taken"),
+    OTHER_OFFSET(409, "Other bytes are next"),
+    OTHER_VERSION(412, "Another version of tus"),
+    TOO_LARGE(413, "Too large"),
+    OVER_QUOTA(413, "No room for it"),
+    OTHER_TYPE(415, "Another type of content"),
+    RANGE_NOT_SATISFIABLE(416, "No such range"),
+    INVALID(422, "Invalid request"),
+    UNKNOWN_REV(422, "No such change"),
+    COMMON_PASSWORD(422, "Password too common"),
+    RATE_LIMITED(429, "Too fast"),
+    INTERNAL(500, "The server failed"),
+    BOT_FAILED(502, "The program did not answer well"),
+    BUSY(503, "Cannot accept now");
+
+    private final int status;
+    private final String title;
+
+    Code(int status, String title) {
+      this.status = status;
+      this.title = title;
+    }
+
+    public int status() {
+      return status;
+    }
+
+    String title() {
+      return title;
+    }
+
+    public String wire() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  private final Code code;
+  private final String detail;
+  private final transient @Nullable Duration retryAfter;
+  private final transient @Nullable Message message;
+  private final @Nullable String ticket;
+  private final transient @Nullable Quota quota;
+
+  private Problem(Code code, String detail, @Nullable Duration retryAfter) {
+    this(code, detail, retryAfter, null, null, null);
+  }
+
+  private Problem(
+      Code code,
+      String detail,
+      @Nullable Duration retryAfter,
+      @Nullable Message message,
+      @Nullable String ticket,
+      @Nullable Quota quota) {
+    super(code + ": " + detail, null, false, false);
+    this.code = code;
+    this.detail = detail;
+    this.retryAfter = retryAfter;
+    this.message = message;
+    this.ticket = ticket;
+    this.quota = quota;
+  }
+
+  public static Problem of(Code code, String detail) {
+    return new Problem(code, detail, null);
+  }
+
+  /** What was sent cannot be understood or is out of bounds. */
+  public static Problem invalid(String detail) {
+    return new Problem(Code.INVALID, detail, null);
+  }
+
+  public static Problem notAllowed(String detail) {
+    return new Problem(Code.NOT_ALLOWED, detail, null);
+  }
+
+  /** Absent, or not visible to the caller: the two cannot be told apart from outside. */
+  public static Problem notFound(String what) {
+    return new Problem(Code.NOT_FOUND, "there is no such " + what, null);
+  }
+
+  /**
+   * Somebody else changed the message first.
+   *
+   * @param message as it is now
+   */
+  public static Problem changed(Message message) {
+    return new Problem(Code.CHANGED, "the message was changed since", null, message, null, null);
+  }
+
+  /**
+   * The password is right, and not enough.
+   *
+   * @param ticket with which to go on
+   */
+  public static Problem secondStep(String ticket) {
+    return new Problem(
+        Code.SECOND_STEP_REQUIRED,
+        "send a code of the authenticator app too",
+        null,
+        null,
+        ticket,
+        null);
+  }
+
+  /** A file is more than the server or its sender may keep. */
+  public static Problem overQuota(Held.Full full) {
+    String whose =
+        switch (full.whose()) {
+          case SERVER -> "the files of this server";
+          case PERSON -> "your files";
+        };
+    return new Problem(
+        Code.OVER_QUOTA,
+        "%s may have %d bytes together, and %d are left"
+            .formatted(whose, full.quota(), full.left()),
+        null,
+        null,
+        null,
+        new Quota(SettingsRoutes.wire(full.whose()), full.quota(), full.left()));
+  }
+
+  public static Problem busy(String detail, Duration retryAfter) {
+    return new Problem(Code.BUSY, detail, retryAfter);
+  }
+
+  public static Problem rateLimited(Duration retryAfter) {
+    return rateLimited("too many requests of this kind", retryAfter);
+  }
+
+  public static Problem rateLimited(String detail, Duration retryAfter) {
+    return new Problem(Code.RATE_LIMITED, detail, retryAfter);
+  }
+
+  public Code code() {
+    return code;
+  }
+
+  public String detail() {
+    return detail;
+  }
+
+  public Answer answer() {
+    Answer answer =
+        new Answer(
+            code.status(),
+            new Document(
+                "about:blank",
+                code.status(),
+                code.title(),
+                detail,
+                code.wire(),
+                message,
+                ticket,
+                quota));
+    if (code.status() == 401) {
+      answer = answer.with("WWW-Authenticate", "Bearer");
+    }
+    if (retryAfter != null) {
+      long seconds = Math.max(1, Math.ceilDiv(retryAfter.toMillis(), 1000L));
+      answer = answer.with("Retry-After", Long.toString(seconds));
+    }
+    return answer;
+  }
+
+  /** The document that is sent. */
+  record Document(
+      String type,
+      int status,
+      String title,
+      String detail,
+      String code,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Message message,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String ticket,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Quota quota) {}
+
+  /**
+   * What something does not fit in.
+   *
+   * @param of {@code server} or {@code person}
+   * @param bytes what may be kept
+   * @param left how much of it is free
+   */
+  record Quota(String of, long bytes, long left) {}
+}

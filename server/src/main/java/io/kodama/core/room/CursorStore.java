@@ -1,0 +1,68 @@
+package io.kodama.core.room;
+
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.model.DeviceId;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.util.List;
+import java.util.Map;
+
+/** How far each device has acknowledged each room. */
+public final class CursorStore {
+
+  private static final Sql READ = Sql.of("cursors", "device_cursors");
+  private static final Sql ADVANCE = Sql.of("cursors", "advance_cursors");
+
+  private final PostgresDatabase database;
+
+  public CursorStore(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  /**
+   * Every room of the user with what exists and what this device has acknowledged (0 when nothing).
+   */
+  public List<Cursor> cursors(UserId user, DeviceId device) {
+    return database.read(
+        "read cursors",
+        connection -> {
+          try (Query statement = READ.on(connection)) {
+            statement.set("device_id", device.value());
+            statement.set("user_id", user.value());
+            return statement.all(
+                row -> new Cursor(new RoomId(row.getLong(1)), row.getLong(3), row.getLong(2)));
+          }
+        });
+  }
+
+  /**
+   * Moves cursors forward, never back, never past what exists; rooms the user is not in are
+   * ignored.
+   */
+  public void advance(UserId user, DeviceId device, Map<RoomId, Long> seqs) {
+    if (seqs.isEmpty()) {
+      return;
+    }
+    database.autocommit(
+        "advance cursors",
+        connection -> {
+          try (Query statement = ADVANCE.on(connection)) {
+            statement.set("user_id", user.value());
+            statement.set("device_id", device.value());
+            statement.setLongs("room_ids", seqs.entrySet(), e -> e.getKey().value());
+            statement.setLongs("seqs", seqs.entrySet(), Map.Entry::getValue);
+            return statement.update();
+          }
+        });
+  }
+
+  /**
+   * Where a device stands in a room.
+   *
+   * @param acknowledged up to which {@code seq} the device has everything
+   * @param newest the {@code seq} of the room's newest message
+   */
+  public record Cursor(RoomId roomId, long acknowledged, long newest) {}
+}

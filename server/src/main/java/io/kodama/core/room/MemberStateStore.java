@@ -1,0 +1,135 @@
+package io.kodama.core.room;
+
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.feature.notifications.store.DeviceStore;
+import io.kodama.feature.notifications.store.DeviceStore.RoomWishes;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member's unread mentions, unread threads and notification settings in each room.
+ *
+ * <p>A mention is unread from when it is sent, or added by an edit, until it is marked as read
+ * here. The read markers of rooms and threads do not affect it. A user's own messages never count.
+ */
+public final class MemberStateStore {
+
+  // Member state on PostgreSQL. Unread mentions are derived from the table of mentions and two
+  // columns of the member's row, so sending {@code @all} writes one row regardless of the room's
+  // size.
+
+  /** The maximum number of unread mentions that are returned for one room. */
+  public static final int MAX_MENTIONS = 100;
+
+  private static final Sql STATES = Sql.of("member_state", "member_states");
+  private static final Sql LOCK = Sql.of("member_state", "lock_member");
+  private static final Sql UPDATE = Sql.of("member_state", "update_mentions");
+
+  private static final long NO_MESSAGE = Long.MAX_VALUE;
+
+  private final PostgresDatabase database;
+
+  public MemberStateStore(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  private record Row(
+      RoomId room, RoomWishes notifications, long threads, @Nullable UnreadMention mention) {}
+
+  /** Returns the user's state in each of these rooms of which the user is a member. */
+  public Map<RoomId, MemberState> states(UserId user, Collection<RoomId> rooms) {
+    List<Row> rows =
+        database.read(
+            "read the unread state of user " + user,
+            connection -> {
+              try (Query statement = STATES.on(connection)) {
+                statement.set("user_id", user.value());
+                statement.setLongs("room_ids", rooms, RoomId::value);
+                statement.set("limit", MAX_MENTIONS);
+                return statement.all(MemberStateStore::row);
+              }
+            });
+    Map<RoomId, MemberState> states = new HashMap<>();
+    for (Row row : rows) {
+      MemberState state =
+          states.computeIfAbsent(
+              row.room(),
+              _ -> new MemberState(new ArrayList<>(), row.threads(), row.notifications()));
+      if (row.mention() != null) {
+        state.mentions().add(row.mention());
+      }
+    }
+    return states;
+  }
+
+  private static Row row(ResultSet row) throws SQLException {
+    Long seq = row.getObject(5, Long.class);
+    Long author = row.getObject(6, Long.class);
+    return new Row(
+        new RoomId(row.getLong(1)),
+        DeviceStore.roomWishes(row, 2),
+        row.getLong(4),
+        seq == null
+            ? null
+            : new UnreadMention(
+                seq, author == null ? null : new UserId(author), row.getObject(7, Long.class)));
+  }
+
+  /** Marks the mentions in these messages as read. Ignores messages without an unread mention. */
+  public void readMentions(RoomId room, UserId user, Collection<Long> seqs) {
+    update(room, user, seqs, false, NO_MESSAGE);
+  }
+
+  /** Marks all mentions in the room and its threads as read. */
+  public void readAllMentions(RoomId room, UserId user) {
+    update(room, user, List.of(), true, NO_MESSAGE);
+  }
+
+  /** Marks the mentions from this message on as unread, except those that only a thread shows. */
+  public void unreadMentions(RoomId room, UserId user, long fromSeq) {
+    update(room, user, List.of(), false, Math.max(1, fromSeq));
+  }
+
+  private void update(
+      RoomId room, UserId user, Collection<Long> readSeqs, boolean readAll, long unreadFrom) {
+    database.transact(
+        "update the unread mentions in room " + room,
+        connection -> {
+          try (Query lock = LOCK.on(connection);
+              Query update = UPDATE.on(connection)) {
+            for (Query statement : List.of(lock, update)) {
+              statement.set("room_id", room.value());
+              statement.set("user_id", user.value());
+            }
+            lock.run();
+            update.setLongs("read_seqs", readSeqs, seq -> seq);
+            update.set("read_all", readAll);
+            update.set("unread_from", unreadFrom);
+            return update.update();
+          }
+        });
+  }
+
+  /**
+   * @param userId the author; null for a message of an earlier release that is in Cassandra
+   * @param threadSeq the first message of the thread, if the mention is in a reply
+   */
+  public record UnreadMention(long seq, @Nullable UserId userId, @Nullable Long threadSeq) {}
+
+  /**
+   * @param mentions newest first
+   * @param unreadThreads the number of followed threads that have unread replies
+   */
+  public record MemberState(
+      List<UnreadMention> mentions, long unreadThreads, RoomWishes notifications) {}
+}

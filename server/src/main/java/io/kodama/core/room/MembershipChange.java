@@ -1,0 +1,140 @@
+package io.kodama.core.room;
+
+import io.kodama.core.store.RoomStore.Added;
+import io.kodama.core.store.RoomStore.Removed;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.model.Role;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One change of one user's place in one room, within a transaction that holds the room's row lock.
+ */
+public final class MembershipChange {
+
+  private static final Sql LOCK_ROOM = Sql.of("rooms", "lock_room");
+  private static final Sql USER_EXISTS = Sql.of("users", "users_by_ids");
+  private static final Sql MEMBER_ROLE = Sql.of("rooms", "member_role");
+  private static final Sql PUT_MEMBER = Sql.of("rooms", "put_member");
+  private static final Sql SET_ROLE = Sql.of("rooms", "set_role");
+  private static final Sql REMOVE_MEMBER = Sql.of("rooms", "remove_member");
+  private static final Sql COUNT_MEMBERS = Sql.of("rooms", "count_members");
+  private static final Sql PASS_OWNERSHIP = Sql.of("rooms", "pass_ownership");
+
+  private final Connection connection;
+  private final RoomId room;
+  private final UserId user;
+  private final boolean roomExists;
+
+  /** Takes the lock. */
+  public MembershipChange(Connection connection, RoomId room, UserId user) throws SQLException {
+    this.connection = connection;
+    this.room = room;
+    this.user = user;
+    try (Query statement = LOCK_ROOM.on(connection)) {
+      statement.set("room_id", room.value());
+      roomExists = statement.one(row -> row.getLong(1)).isPresent();
+    }
+  }
+
+  private record Place(Role role, boolean left) {}
+
+  /** Makes a user a member; who is one keeps the role. */
+  public Added join(UserId by, Instant now) throws SQLException {
+    Optional<Place> place = place();
+    return place.isPresent() && !place.get().left() ? Added.UNCHANGED : add(Role.MEMBER, by, now);
+  }
+
+  Added put(Role role, UserId by, Instant now) throws SQLException {
+    Optional<Place> place = place();
+    return place.isPresent() && !place.get().left()
+        ? change(place.get().role(), role)
+        : add(role, by, now);
+  }
+
+  private Added add(Role role, UserId by, Instant now) throws SQLException {
+    if (!roomExists || !userExists()) {
+      return Added.UNKNOWN_USER;
+    }
+    try (Query statement = PUT_MEMBER.on(connection)) {
+      statement.set("room_id", room.value());
+      statement.set("user_id", user.value());
+      statement.set("role", Rows.word(role));
+      statement.set("now", now);
+      statement.update();
+    }
+    count(1);
+    new RoomEvents(connection, room).joined(user, by, now);
+    return Added.ADDED;
+  }
+
+  public Removed remove(UserId by, Instant now) throws SQLException {
+    Optional<Place> place = place();
+    if (place.isEmpty() || place.get().left()) {
+      return new Removed.NotMember();
+    }
+    try (Query statement = REMOVE_MEMBER.on(connection)) {
+      statement.set("now", now);
+      statement.set("room_id", room.value());
+      statement.set("user_id", user.value());
+      statement.update();
+    }
+    count(-1);
+    new RoomEvents(connection, room).left(user, by, now);
+    return new Removed.Left(place.get().role() == Role.OWNER ? passOwnership() : Optional.empty());
+  }
+
+  private Optional<UserId> passOwnership() throws SQLException {
+    try (Query statement = PASS_OWNERSHIP.on(connection)) {
+      statement.set("room_id", room.value());
+      return statement.one(row -> new UserId(row.getLong(1)));
+    }
+  }
+
+  private Added change(Role present, Role role) throws SQLException {
+    if (present == role) {
+      return Added.UNCHANGED;
+    }
+    if (present == Role.OWNER) {
+      return Added.OWNS_IT;
+    }
+    try (Query statement = SET_ROLE.on(connection)) {
+      statement.set("role", Rows.word(role));
+      statement.set("room_id", room.value());
+      statement.set("user_id", user.value());
+      statement.update();
+    }
+    return Added.ROLE_CHANGED;
+  }
+
+  private Optional<Place> place() throws SQLException {
+    try (Query statement = MEMBER_ROLE.on(connection)) {
+      statement.set("room_id", room.value());
+      statement.set("user_id", user.value());
+      return statement.one(
+          row -> new Place(Rows.role(row.getString(1)), Rows.instantOrNull(row, 2) != null));
+    }
+  }
+
+  private boolean userExists() throws SQLException {
+    try (Query statement = USER_EXISTS.on(connection)) {
+      statement.setLongs("user_ids", List.of(user), UserId::value);
+      return statement.one(Rows::user).filter(found -> !found.isFormer()).isPresent();
+    }
+  }
+
+  private void count(int change) throws SQLException {
+    try (Query statement = COUNT_MEMBERS.on(connection)) {
+      statement.set("change", change);
+      statement.set("room_id", room.value());
+      statement.update();
+    }
+  }
+}

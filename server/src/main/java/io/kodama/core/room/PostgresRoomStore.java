@@ -1,0 +1,535 @@
+package io.kodama.core.room;
+
+import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.MessagePlace;
+import io.kodama.core.store.RoomEvent;
+import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.Remote;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.model.EventsFrom;
+import io.kodama.model.Message;
+import io.kodama.model.Role;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.SearchKey;
+import io.kodama.platform.db.Slice;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.UnknownCursorException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rooms and members on PostgreSQL. A change of members holds the room's row lock, as a batch of
+ * messages does.
+ */
+public final class PostgresRoomStore implements RoomStore {
+
+  private static final Sql FIND_ROOM = Sql.of("rooms", "find_room");
+  private static final Sql FIND_MEMBERSHIP = Sql.of("rooms", "find_membership");
+  private static final Sql ROOMS_OF_USER = Sql.of("rooms", "rooms_of_user");
+  private static final Sql POSITIONS = Sql.of("rooms", "positions_of_users");
+  private static final Sql POSITIONS_AMONG = Sql.of("rooms", "positions_among");
+  private static final Sql ALL_CHANNELS = Sql.of("rooms", "all_channels");
+  private static final Sql CHANNELS = Sql.of("rooms", "channels_by_name");
+  private static final Sql MEMBERS = Sql.of("rooms", "members_of_room");
+  private static final Sql MEMBERS_AMONG = Sql.of("rooms", "members_among");
+  private static final int MOST_DEPARTURES = 10_000;
+  private static final Sql DEPARTED_SINCE = Sql.of("rooms", "departed_since");
+  private static final Sql RENAME = Sql.of("rooms", "rename_room");
+  private static final Sql DELETE = Sql.of("rooms", "delete_room");
+  private static final Sql DELETE_MEMBERS = Sql.of("rooms", "delete_members");
+  private static final Sql DELETE_CURSORS = Sql.of("rooms", "delete_cursors");
+  private static final Sql PUBLISHERS = Sql.of("rooms", "publishers_chosen");
+  private static final Sql LIVE_TERMS = Sql.of("rooms", "live_terms");
+  private static final Sql CHOOSE_PUBLISHERS = Sql.of("rooms", "choose_publishers");
+  private static final Sql ARCHIVED = Sql.of("rooms", "archived_rooms");
+  private static final Sql ADVANCE_READS = Sql.of("rooms", "advance_reads");
+  private static final Sql MARK_UNREAD = Sql.of("rooms", "mark_unread");
+  private static final Sql TOTALS = Sql.of("rooms", "totals");
+
+  /**
+   * Of a row of {@link #ROOMS_OF_USER}: behind the room, the member's place in it and its newest
+   * message.
+   */
+  private static final int PEER = 10 + Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS + 1;
+
+  private final PostgresDatabase database;
+
+  public PostgresRoomStore(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  @Override
+  public Created create(NewRoom room) {
+    return createAll(List.of(room)).getFirst();
+  }
+
+  @Override
+  public List<Created> createAll(List<NewRoom> rooms) {
+    return database.transact(
+        "create " + rooms.size() + " rooms", connection -> new RoomCreation(connection).run(rooms));
+  }
+
+  @Override
+  public Created direct(RoomId idIfNew, UserId one, UserId other, Instant now) {
+    // Nearly always it stands already, and nothing is written.
+    return findDirect(one, other)
+        .<Created>map(Created.Existing::new)
+        .orElseGet(
+            () -> create(new NewRoom(idIfNew, RoomType.DIRECT, null, one, List.of(other), now)));
+  }
+
+  @Override
+  public Optional<Room> findDirect(UserId one, UserId other) {
+    return database.autocommit(
+        "find direct room",
+        connection -> new RoomCreation(connection).findDirect(RoomCreation.Pair.of(one, other)));
+  }
+
+  @Override
+  public Optional<Room> find(RoomId room) {
+    return database.autocommit(
+        "find room",
+        connection -> {
+          try (Query statement = FIND_ROOM.on(connection)) {
+            statement.set("room_id", room.value());
+            return statement.one(Rows::room);
+          }
+        });
+  }
+
+  @Override
+  public Optional<Membership> membership(RoomId room, UserId user) {
+    return database.autocommit(
+        "find membership",
+        connection -> {
+          try (Query statement = FIND_MEMBERSHIP.on(connection)) {
+            statement.set("room_id", room.value());
+            statement.set("user_id", user.value());
+            return statement.one(
+                row ->
+                    new Membership(
+                        Rows.room(row),
+                        user,
+                        Rows.role(row.getString(9)),
+                        row.getLong(10),
+                        unread(row, 10, 11)));
+          }
+        });
+  }
+
+  /**
+   * @param shownSeq of the newest message that the room shows; 0 for none
+   */
+  private record ActiveRoom(RoomSummary summary, Instant activity, long shownSeq) {
+
+    MessagePlace shown() {
+      return new MessagePlace(summary.room().roomId(), shownSeq);
+    }
+
+    boolean lacksMessage() {
+      return summary.lastMessage() == null && shownSeq > 0;
+    }
+
+    ActiveRoom with(Map<MessagePlace, Message> messages) {
+      return lacksMessage()
+          ? new ActiveRoom(summary.with(messages.get(shown())), activity, shownSeq)
+          : this;
+    }
+  }
+
+  /** Adds the newest messages that lie elsewhere. */
+  private List<ActiveRoom> withRemote(List<ActiveRoom> rooms) {
+    Remote remote = database.remote();
+    List<MessagePlace> places =
+        remote == null
+            ? List.of()
+            : rooms.stream().filter(ActiveRoom::lacksMessage).map(ActiveRoom::shown).toList();
+    if (remote == null || places.isEmpty()) {
+      return rooms;
+    }
+    Map<MessagePlace, Message> messages = remote.rows().at(places);
+    return rooms.stream().map(room -> room.with(messages)).toList();
+  }
+
+  @Override
+  public Slice<RoomSummary> roomsOf(UserId user, String text, @Nullable String cursor, int limit) {
+    String part = SearchKey.part(text);
+    RoomCursor from = cursor == null ? RoomCursor.START : RoomCursor.parse(cursor);
+    List<ActiveRoom> rows =
+        database.read(
+            "list rooms of user " + user,
+            connection -> {
+              try (Query statement = ROOMS_OF_USER.on(connection)) {
+                statement.set("user_id", user.value());
+                statement.set("part", part.isEmpty() ? null : part);
+                statement.set("before_activity", from.activity());
+                statement.set("before_room", from.roomId());
+                statement.set("limit", limit + 1);
+                return statement.all(PostgresRoomStore::activeRoom);
+              }
+            });
+    boolean hasMore = rows.size() > limit;
+    List<ActiveRoom> page = withRemote(hasMore ? rows.subList(0, limit) : rows);
+    ActiveRoom last = hasMore ? page.getLast() : null;
+    return new Slice<>(
+        page.stream().map(ActiveRoom::summary).toList(),
+        last == null
+            ? null
+            : new RoomCursor(last.activity().toString(), last.summary().room().roomId().value())
+                .toString());
+  }
+
+  private static ActiveRoom activeRoom(java.sql.ResultSet row) throws SQLException {
+    row.getLong(12);
+    boolean empty = row.wasNull();
+    long peer = row.getLong(PEER);
+    UserId directPeer = row.wasNull() ? null : new UserId(peer);
+    return new ActiveRoom(
+        new RoomSummary(
+            Rows.room(row),
+            Rows.role(row.getString(9)),
+            row.getLong(10),
+            unread(row, 10, PEER + 1),
+            empty ? null : Rows.changedMessage(row, 10),
+            directPeer),
+        Rows.instant(row, 11),
+        row.getLong(PEER + 2));
+  }
+
+  /** What lies beyond the read marker, but for what does not count. The room comes first. */
+  private static long unread(java.sql.ResultSet row, int readSeq, int skipped) throws SQLException {
+    return Math.max(0, row.getLong(5) - row.getLong(readSeq) - row.getLong(skipped));
+  }
+
+  @Override
+  public List<List<RoomPosition>> positionsOf(List<UserId> users) {
+    return database.autocommit(
+        "read positions of " + users.size() + " users",
+        connection -> {
+          try (Query statement = POSITIONS.on(connection)) {
+            statement.setLongs("user_ids", users, UserId::value);
+            Map<UserId, List<RoomPosition>> positions = new HashMap<>();
+            statement.all(
+                row ->
+                    positions
+                        .computeIfAbsent(new UserId(row.getLong(6)), _ -> new ArrayList<>())
+                        .add(position(row)));
+            return users.stream().map(user -> positions.getOrDefault(user, List.of())).toList();
+          }
+        });
+  }
+
+  @Override
+  public List<RoomPosition> positionsOf(UserId user, Collection<RoomId> rooms) {
+    return database.autocommit(
+        "read positions of user " + user,
+        connection -> {
+          try (Query statement = POSITIONS_AMONG.on(connection)) {
+            statement.set("user_id", user.value());
+            statement.setLongs("room_ids", rooms, RoomId::value);
+            return statement.all(PostgresRoomStore::position);
+          }
+        });
+  }
+
+  private static RoomPosition position(java.sql.ResultSet row) throws SQLException {
+    return new RoomPosition(
+        new RoomId(row.getLong(1)),
+        new RoomHead(row.getLong(2), row.getLong(3)),
+        row.getLong(4),
+        row.getBoolean(5));
+  }
+
+  @Override
+  public List<Room> channels(String text, int limit) {
+    String part = SearchKey.part(text);
+    return database.read(
+        "list channels",
+        connection -> {
+          try (Query statement = (part.isEmpty() ? ALL_CHANNELS : CHANNELS).on(connection)) {
+            if (!part.isEmpty()) {
+              statement.set("part", part);
+            }
+            statement.set("limit", limit);
+            return statement.all(Rows::room);
+          }
+        });
+  }
+
+  @Override
+  public Slice<Member> members(RoomId room, @Nullable String cursor, int limit) {
+    long after =
+        cursor == null ? 0 : UserId.parse(cursor).orElseThrow(UnknownCursorException::new).value();
+    List<Member> rows =
+        database.read(
+            "list members of room " + room,
+            connection -> {
+              try (Query statement = MEMBERS.on(connection)) {
+                statement.set("room_id", room.value());
+                statement.set("after_user", after);
+                statement.set("limit", limit + 1);
+                return statement.all(
+                    row ->
+                        new Member(
+                            new UserId(row.getLong(1)),
+                            row.getString(2),
+                            row.getString(3),
+                            Rows.role(row.getString(4)),
+                            Rows.instant(row, 5),
+                            row.getLong(6)));
+              }
+            });
+    boolean hasMore = rows.size() > limit;
+    List<Member> page = hasMore ? rows.subList(0, limit) : rows;
+    return new Slice<>(List.copyOf(page), hasMore ? page.getLast().userId().toString() : null);
+  }
+
+  @Override
+  public List<UserId> membersAmong(RoomId room, Collection<UserId> users) {
+    return database.autocommit(
+        "find members",
+        connection -> {
+          try (Query statement = MEMBERS_AMONG.on(connection)) {
+            statement.set("room_id", room.value());
+            statement.setLongs("user_ids", users, UserId::value);
+            return statement.all(row -> new UserId(row.getLong(1)));
+          }
+        });
+  }
+
+  @Override
+  public List<Departure> departedSince(Instant time) {
+    return database.autocommit(
+        "find departures",
+        connection -> {
+          try (Query statement = DEPARTED_SINCE.on(connection)) {
+            statement.set("time", time);
+            statement.set("limit", MOST_DEPARTURES);
+            return statement.all(
+                row ->
+                    new Departure(
+                        new RoomId(row.getLong(1)),
+                        new UserId(row.getLong(2)),
+                        Rows.instant(row, 3)));
+          }
+        });
+  }
+
+  @Override
+  public void rename(RoomId room, String name, UserId by, Instant now) {
+    database.transact(
+        "rename room " + room,
+        connection -> {
+          try (Query statement = RENAME.on(connection)) {
+            statement.set("name", name);
+            statement.set("name_key", Rows.key(name));
+            statement.set("search_key", SearchKey.of(name));
+            statement.set("room_id", room.value());
+            if (statement.update() > 0) {
+              new RoomEvents(connection, room).renamed(by, name, now);
+            }
+            return true;
+          }
+        });
+  }
+
+  @Override
+  public List<UserId> delete(RoomId room, Actor by, Instant now) {
+    return database.transact(
+        "delete room " + room, connection -> deleteRoom(connection, room, by, now));
+  }
+
+  private static List<UserId> deleteRoom(Connection connection, RoomId room, Actor by, Instant now)
+      throws SQLException {
+    try (Query statement = DELETE.on(connection)) {
+      statement.set("room_id", room.value());
+      Optional<String> name =
+          statement.one(row -> Objects.requireNonNullElse(row.getString(2), ""));
+      if (name.isEmpty()) {
+        return List.of();
+      }
+      new AuditLog(connection, by, now).add(Action.ROOM_DELETED, room.toString(), name.get());
+    }
+    try (Query statement = DELETE_CURSORS.on(connection)) {
+      statement.set("room_id", room.value());
+      statement.update();
+    }
+    try (Query statement = DELETE_MEMBERS.on(connection)) {
+      statement.set("room_id", room.value());
+      List<UserId> members = new ArrayList<>();
+      statement.all(
+          row -> Rows.instantOrNull(row, 2) == null && members.add(new UserId(row.getLong(1))));
+      return members;
+    }
+  }
+
+  @Override
+  public Added putMember(RoomId room, UserId user, Role role, UserId by, Instant now) {
+    return database.transact(
+        "put member into room " + room,
+        connection -> new MembershipChange(connection, room, user).put(role, by, now));
+  }
+
+  @Override
+  public Removed removeMember(RoomId room, UserId user, UserId by, Instant now) {
+    return database.transact(
+        "remove member of room " + room,
+        connection -> new MembershipChange(connection, room, user).remove(by, now));
+  }
+
+  @Override
+  public List<RoomEvent> events(RoomId room, long fromSeq, long toSeq, int limit) {
+    return database.read(
+        "list events of room " + room,
+        connection -> new RoomEvents(connection, room).between(fromSeq, toSeq, limit));
+  }
+
+  @Override
+  public Set<RoomId> archived() {
+    return database.autocommit(
+        "list archived rooms",
+        connection -> {
+          try (Query statement = ARCHIVED.on(connection)) {
+            return Set.copyOf(statement.all(row -> new RoomId(row.getLong(1))));
+          }
+        });
+  }
+
+  @Override
+  public Map<RoomId, EventsFrom> publishers(Collection<RoomId> rooms) {
+    return database.autocommit(
+        "list who publishes events",
+        connection -> {
+          try (Query statement = PUBLISHERS.on(connection)) {
+            statement.setLongs("room_ids", rooms, RoomId::value);
+            return statement
+                .all(row -> Map.entry(new RoomId(row.getLong(1)), eventsFrom(row.getString(2))))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+          }
+        });
+  }
+
+  private static EventsFrom eventsFrom(String word) {
+    return EventsFrom.valueOf(word.toUpperCase(Locale.ROOT));
+  }
+
+  @Override
+  public List<Optional<LiveTerms>> liveTerms(List<Visit> visits) {
+    return database.autocommit(
+        "read what " + visits.size() + " people may do with live events",
+        connection -> {
+          try (Query statement = LIVE_TERMS.on(connection)) {
+            statement.setLongs("room_ids", visits, visit -> visit.roomId().value());
+            statement.setLongs("user_ids", visits, visit -> visit.userId().value());
+            return statement.all(PostgresRoomStore::terms);
+          }
+        });
+  }
+
+  private static Optional<LiveTerms> terms(ResultSet row) throws SQLException {
+    String kind = row.getString(1);
+    if (kind == null) {
+      return Optional.empty();
+    }
+    RoomType type = RoomType.valueOf(kind.toUpperCase(Locale.ROOT));
+    String from = row.getString(3);
+    String role = row.getString(4);
+    return Optional.of(
+        new LiveTerms(
+            type,
+            row.getBoolean(2),
+            from == null ? EventsFrom.usual(type) : eventsFrom(from),
+            role == null ? null : Rows.role(role)));
+  }
+
+  @Override
+  public boolean choosePublishers(RoomId room, EventsFrom from) {
+    return database.autocommit(
+        "choose who publishes events in room " + room,
+        connection -> {
+          try (Query statement = CHOOSE_PUBLISHERS.on(connection)) {
+            statement.set("room_id", room.value());
+            statement.set("events_from", from.name().toLowerCase(Locale.ROOT));
+            return statement.update() > 0;
+          }
+        });
+  }
+
+  @Override
+  public List<MovedMark> advanceReads(Collection<ReadMark> marks) {
+    if (marks.isEmpty()) {
+      return List.of();
+    }
+    // One row per member, in the order of the primary key: two batches cannot deadlock, and the
+    // furthest mark wins.
+    Map<String, ReadMark> furthest = new TreeMap<>();
+    for (ReadMark mark : marks) {
+      String place = "%020d/%020d".formatted(mark.roomId().value(), mark.userId().value());
+      furthest.merge(place, mark, (a, b) -> a.seq() >= b.seq() ? a : b);
+    }
+    return database.autocommit(
+        "advance reads",
+        connection -> {
+          try (Query statement = ADVANCE_READS.on(connection)) {
+            statement.setLongs("room_ids", furthest.values(), m -> m.roomId().value());
+            statement.setLongs("user_ids", furthest.values(), m -> m.userId().value());
+            statement.setLongs("seqs", furthest.values(), ReadMark::seq);
+            return statement.all(
+                row ->
+                    new MovedMark(
+                        new RoomId(row.getLong(1)),
+                        new UserId(row.getLong(2)),
+                        row.getLong(3),
+                        row.getBoolean(4)));
+          }
+        });
+  }
+
+  @Override
+  public boolean markUnread(ReadMark mark) {
+    return database.autocommit(
+        "mark messages unread",
+        connection -> {
+          try (Query statement = MARK_UNREAD.on(connection)) {
+            statement.set("room_id", mark.roomId().value());
+            statement.set("user_id", mark.userId().value());
+            statement.set("seq", Math.max(1, mark.seq()));
+            return statement.update() > 0;
+          }
+        });
+  }
+
+  @Override
+  public Totals totals() {
+    return database.read(
+        "count",
+        connection -> {
+          try (Query statement = TOTALS.on(connection)) {
+            return statement.one(row -> new Totals(row.getLong(1), row.getLong(2))).orElseThrow();
+          }
+        });
+  }
+}

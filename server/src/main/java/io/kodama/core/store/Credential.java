@@ -1,0 +1,161 @@
+package io.kodama.core.store;
+
+import io.kodama.model.UserId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a token or a link depends on. It is valid only while neither its owner, nor an issuer, nor
+ * its API key has had it revoked. {@code auth.Revocations} checks this each time it is used.
+ *
+ * @param owner the user that it acts for; null for an API key that acts for no user
+ * @param issuers the administrators through whom it was obtained, the most recent first
+ * @param apiKeyId the API key through which it was obtained; 0 for none and for the configured key
+ */
+public record Credential(@Nullable Holder owner, List<Holder> issuers, long apiKeyId) {
+
+  /** Depends on nothing, like a command that the operator runs. */
+  public static final Credential NONE = new Credential(null, List.of(), 0);
+
+  private static final String SESSION_MARK = "s";
+  private static final String KEY_MARK = "k";
+  private static final String ISSUER_MARK = "i";
+
+  public Credential {
+    issuers = List.copyOf(issuers);
+  }
+
+  /**
+   * A user's part in a credential.
+   *
+   * @param epoch the user's {@link Standing#epoch} when it was issued, or {@link #SESSION}
+   * @param id of the user's session or token; 0 for none
+   */
+  public record Holder(UserId userId, long epoch, long id) {
+
+    /** Sessions and bot tokens are revoked by id, so they are valid in every epoch. */
+    public static final long SESSION = Long.MAX_VALUE;
+
+    private String encode() {
+      return userId + "_" + (epoch == SESSION ? SESSION_MARK : Long.toString(epoch)) + "_" + id;
+    }
+
+    /** A user id alone is epoch 0: links of release 2 have that form. */
+    private static Holder parse(String text) {
+      String[] parts = text.split("_", 3);
+      UserId user = new UserId(Long.parseLong(parts[0]));
+      if (parts.length < 3) {
+        return new Holder(user, 0, 0);
+      }
+      long epoch = parts[1].equals(SESSION_MARK) ? SESSION : Long.parseLong(parts[1]);
+      return new Holder(user, epoch, Long.parseLong(parts[2]));
+    }
+  }
+
+  /** The credential of a session or a bot token. */
+  public static Credential ofSession(UserId user, long sessionId) {
+    return new Credential(new Holder(user, Holder.SESSION, sessionId), List.of(), 0);
+  }
+
+  public static Credential ofApiKey(long apiKeyId) {
+    return new Credential(null, List.of(), apiKeyId);
+  }
+
+  /** The same issuers and API key with another owner. */
+  public Credential withOwner(@Nullable Holder newOwner) {
+    return new Credential(newOwner, issuers, apiKeyId);
+  }
+
+  /**
+   * What a credential depends on that this credential's owner issues to a user. The result has no
+   * owner yet.
+   *
+   * @param ownerEpoch the current epoch of this credential's owner; ignored without an owner
+   */
+  public Credential delegatedTo(UserId user, long ownerEpoch) {
+    List<Holder> chain = new ArrayList<>(issuers);
+    if (owner != null) {
+      chain.addFirst(new Holder(owner.userId(), ownerEpoch, owner.id()));
+    }
+    chain.removeIf(issuer -> issuer.userId().equals(user));
+    return new Credential(null, chain, apiKeyId);
+  }
+
+  /** The id of the owner's session or token; 0 for none. */
+  public long id() {
+    return owner == null ? 0 : owner.id();
+  }
+
+  /** The id of the owner's session; 0 for any other credential. */
+  public long sessionId() {
+    return owner != null && owner.epoch() == Holder.SESSION ? owner.id() : 0;
+  }
+
+  /**
+   * Whether the owner and all issuers still accept this credential.
+   *
+   * @param standings returns null for a user whose status never changed
+   */
+  public boolean isAcceptedBy(Function<UserId, @Nullable Standing> standings) {
+    for (Holder issuer : issuers) {
+      Standing standing = standings.apply(issuer.userId());
+      if (standing != null && !standing.acceptsIssuer(issuer)) {
+        return false;
+      }
+    }
+    if (owner == null) {
+      return true;
+    }
+    Standing standing = standings.apply(owner.userId());
+    return standing == null || standing.acceptsOwner(owner);
+  }
+
+  /** The owner and the issuers. */
+  public List<UserId> users() {
+    return Stream.concat(Optional.ofNullable(owner).stream(), issuers.stream())
+        .map(Holder::userId)
+        .toList();
+  }
+
+  /** A compact form for tokens, URLs and the database: digits, letters, "_" and "-". */
+  public String encode() {
+    StringJoiner text = new StringJoiner("-");
+    if (owner != null) {
+      text.add(owner.encode());
+    }
+    issuers.forEach(issuer -> text.add(ISSUER_MARK + issuer.encode()));
+    if (apiKeyId != 0) {
+      text.add(KEY_MARK + apiKeyId);
+    }
+    return text.toString();
+  }
+
+  /**
+   * Reads the result of {@link #encode}. Call it only for text that this server signed or stored.
+   *
+   * @param text null for {@link #NONE}
+   */
+  public static Credential parse(@Nullable String text) {
+    if (text == null || text.isEmpty()) {
+      return NONE;
+    }
+    Holder owner = null;
+    List<Holder> issuers = new ArrayList<>();
+    long apiKeyId = 0;
+    for (String part : text.split("-", -1)) {
+      if (part.startsWith(KEY_MARK)) {
+        apiKeyId = Long.parseLong(part.substring(1));
+      } else if (part.startsWith(ISSUER_MARK)) {
+        issuers.add(Holder.parse(part.substring(1)));
+      } else {
+        owner = Holder.parse(part);
+      }
+    }
+    return new Credential(owner, issuers, apiKeyId);
+  }
+}

@@ -1,0 +1,39 @@
+package io.kodama.core.store.postgres;
+
+import io.kodama.model.Button;
+import io.kodama.model.Button.Style;
+import io.kodama.platform.db.TextRows;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The buttons of a message in one column, since a page of history needs them with each message:
+ * {@code [["take", "Take it", "primary"], …]}, with an empty text for no style.
+ */
+final class ButtonsJson {
+
+  private ButtonsJson() {}
+
+  /** Null for none. */
+  static @Nullable String write(List<Button> buttons) {
+    return buttons.isEmpty()
+        ? null
+        : TextRows.write(
+            buttons, button -> List.of(button.id(), button.label(), word(button.style())));
+  }
+
+  static List<Button> read(@Nullable String text) {
+    return text == null
+        ? List.of()
+        : TextRows.read(text, row -> new Button(row.get(0), row.get(1), style(row.get(2))));
+  }
+
+  private static String word(@Nullable Style style) {
+    return style == null ? "" : style.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static @Nullable Style style(String word) {
+    return word.isEmpty() ? null : Style.valueOf(word.toUpperCase(Locale.ROOT));
+  }
+}

@@ -1,0 +1,84 @@
+package io.kodama.core.store.postgres;
+
+import io.kodama.core.store.Credential;
+import io.kodama.core.store.RevokedCredentialException;
+import io.kodama.core.store.Standing;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The one operation that revokes all credentials of a user, and its counterpart for transactions
+ * that issue a credential. Both lock the user's row. A credential is therefore either issued before
+ * the revocation, which then removes it, or refused after it.
+ */
+public final class CredentialRevocation {
+
+  private static final Sql REVOKE_ALL =
+      Sql.together(
+          Sql.of("credentials", "next_epoch"),
+          Sql.of("credentials", "revoke_stored"),
+          Sql.of("credentials", "unsubscribe_devices"));
+  private static final Sql LOCK = Sql.of("credentials", "lock_standings");
+  private static final Sql READ = Sql.of("credentials", "read_standings");
+  private static final Sql IS_REVOKED = Sql.of("credentials", "is_revoked");
+
+  private CredentialRevocation() {}
+
+  /**
+   * Must run in a transaction.
+   *
+   * @param kept the user's own credential that stays valid, or {@link Credential#NONE}
+   * @throws RevokedCredentialException if {@code kept} was already revoked
+   */
+  public static void revokeAll(Connection connection, UserId user, Credential kept, Instant now)
+      throws SQLException {
+    requireValid(connection, kept);
+    try (Query statement = REVOKE_ALL.on(connection)) {
+      statement.set("user_id", user.value());
+      statement.set("kept", kept.id());
+      statement.set("now", now);
+      statement.run();
+    }
+  }
+
+  /**
+   * Checks a credential against the database and keeps it from being revoked until the transaction
+   * ends. A server learns of a revocation only within a second; without this check a stolen token
+   * could be exchanged for a new credential in that time.
+   *
+   * @throws RevokedCredentialException if it was revoked
+   */
+  public static void requireValid(Connection connection, Credential credential)
+      throws SQLException {
+    if (credential.owner() != null && isRevoked(connection, LOCK, credential)) {
+      throw new RevokedCredentialException();
+    }
+  }
+
+  /** Checks a credential against the database without locking. */
+  public static boolean isRevoked(Connection connection, Credential credential)
+      throws SQLException {
+    return isRevoked(connection, READ, credential);
+  }
+
+  private static boolean isRevoked(Connection connection, Sql read, Credential credential)
+      throws SQLException {
+    Map<UserId, Standing> standings = new HashMap<>();
+    try (Query statement = read.on(connection)) {
+      statement.setLongs("user_ids", credential.users(), UserId::value);
+      statement.all(Rows::standing).forEach(one -> standings.put(one.userId(), one));
+    }
+    try (Query statement = IS_REVOKED.on(connection)) {
+      statement.set("id", credential.id());
+      statement.set("key_id", credential.apiKeyId());
+      return !credential.isAcceptedBy(standings::get)
+          || statement.one(row -> row.getBoolean(1)).orElseThrow();
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package io.kodama.core.store.postgres;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.kodama.model.Attachment;
+import io.kodama.model.Attachment.Shape;
+import io.kodama.model.FileId;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file as its row has it, and those of a message in one column, since a page of history needs
+ * them with each message: {@code [[id, name, type, size, width, height, duration, preview …], …]},
+ * 0 for what there is not.
+ */
+public final class FileRow {
+
+  /** What {@code {file}} stands for in statements, of a row {@code f}. */
+  public static final String FIELDS =
+      "f.file_id, f.name, f.content_type, f.size, f.width, f.height, f.duration_ms, f.previews";
+
+  public static final int COLUMNS = 8;
+
+  private static final JsonFactory JSON = new JsonFactory();
+
+  private FileRow() {}
+
+  public static Attachment read(ResultSet row) throws SQLException {
+    return new Attachment(
+        new FileId(row.getLong(1)),
+        row.getString(2),
+        row.getString(3),
+        row.getLong(4),
+        shape(row.getInt(5), row.getInt(6)),
+        Rows.longOrNull(row, 7),
+        Arrays.asList((Integer[]) row.getArray(8).getArray()));
+  }
+
+  private static @Nullable Shape shape(int width, int height) {
+    return width > 0 && height > 0 ? new Shape(width, height) : null;
+  }
+
+  /** Null for none. */
+  public static @Nullable String write(List<Attachment> files) {
+    if (files.isEmpty()) {
+      return null;
+    }
+    StringWriter text = new StringWriter();
+    try (JsonGenerator json = JSON.createGenerator(text)) {
+      json.writeStartArray();
+      for (Attachment file : files) {
+        write(json, file);
+      }
+      json.writeEndArray();
+    } catch (IOException e) {
+      throw new UncheckedIOException("a text in memory cannot fail to be written", e);
+    }
+    return text.toString();
+  }
+
+  private static void write(JsonGenerator json, Attachment file) throws IOException {
+    Shape shape = file.shape();
+    json.writeStartArray();
+    json.writeNumber(file.fileId().value());
+    json.writeString(file.name());
+    json.writeString(file.contentType());
+    json.writeNumber(file.size());
+    json.writeNumber(shape == null ? 0 : shape.width());
+    json.writeNumber(shape == null ? 0 : shape.height());
+    json.writeNumber(file.durationMs() == null ? 0 : file.durationMs());
+    for (int width : file.previews()) {
+      json.writeNumber(width);
+    }
+    json.writeEndArray();
+  }
+
+  static List<Attachment> read(@Nullable String text) {
+    if (text == null) {
+      return List.of();
+    }
+    try (JsonParser json = JSON.createParser(text)) {
+      json.nextToken();
+      List<Attachment> files = new ArrayList<>();
+      while (json.nextToken() == JsonToken.START_ARRAY) {
+        files.add(file(json));
+      }
+      return List.copyOf(files);
+    } catch (IOException e) {
+      throw new IllegalStateException("files that this server did not write", e);
+    }
+  }
+
+  private static Attachment file(JsonParser json) throws IOException {
+    FileId id = new FileId(json.nextLongValue(0));
+    String name = json.nextTextValue();
+    String type = json.nextTextValue();
+    long size = json.nextLongValue(0);
+    Shape shape = shape(json.nextIntValue(0), json.nextIntValue(0));
+    long duration = json.nextLongValue(0);
+    List<Integer> previews = new ArrayList<>(2);
+    while (json.nextToken() == JsonToken.VALUE_NUMBER_INT) {
+      previews.add(json.getIntValue());
+    }
+    return new Attachment(
+        id, name, type, size, shape, duration == 0 ? null : duration, List.copyOf(previews));
+  }
+}

@@ -1,0 +1,61 @@
+package io.kodama.core.store.postgres;
+
+import io.kodama.core.store.MessagePlace;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.platform.db.Slice;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A row of a list that leads to a message, such as the answers of a thread.
+ *
+ * @param message null where it lies in the remote store
+ * @param item what stands in the list for it
+ */
+record Pointer<T>(MessagePlace place, @Nullable Message message, Function<Message, T> item) {
+
+  /** Of a row as {@link Rows#changedMessage} reads it, which may have nothing but the place. */
+  static <T> Pointer<T> read(ResultSet row, int offset, Function<Message, T> item)
+      throws SQLException {
+    MessagePlace place = new MessagePlace(new RoomId(row.getLong(1)), row.getLong(offset + 2));
+    boolean isHere = Rows.longOrNull(row, offset + 3) != null;
+    return new Pointer<>(place, isHere ? Rows.changedMessage(row, offset) : null, item);
+  }
+
+  /** A row of a list that has pages, and what the next page goes on from if one ends with it. */
+  record Entry<T>(Pointer<T> pointer, String cursor) {}
+
+  /**
+   * A page. Its rows say whether and where the list goes on, not their messages, which may be gone.
+   *
+   * @param rows one more than the page takes, when there are more
+   */
+  static <T> Slice<T> slice(PostgresDatabase database, List<Entry<T>> rows, int limit) {
+    return new Slice<>(
+        follow(database, rows.stream().limit(limit).map(Entry::pointer).toList()),
+        rows.size() > limit ? rows.get(limit - 1).cursor() : null);
+  }
+
+  /** The items, in order, but for those of a room that has just been deleted. */
+  static <T> List<T> follow(PostgresDatabase database, List<Pointer<T>> pointers) {
+    List<MessagePlace> elsewhere =
+        pointers.stream().filter(one -> one.message() == null).map(Pointer::place).toList();
+    Remote remote = database.remote();
+    Map<MessagePlace, Message> found =
+        remote == null || elsewhere.isEmpty() ? Map.of() : remote.rows().at(elsewhere);
+    List<T> items = new ArrayList<>(pointers.size());
+    for (Pointer<T> pointer : pointers) {
+      Message message = pointer.message() == null ? found.get(pointer.place()) : pointer.message();
+      if (message != null) {
+        items.add(pointer.item().apply(message));
+      }
+    }
+    return items;
+  }
+}

@@ -1,0 +1,71 @@
+package io.kodama.core.store.postgres;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.kodama.model.Reaction;
+import io.kodama.model.UserId;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The reactions to a message in one column, since a page of history needs them with each message:
+ * {@code [["👍", 12, 7, 5, 9], …]}, each with its count and the users who are named.
+ */
+final class ReactionsJson {
+
+  private static final JsonFactory JSON = new JsonFactory();
+
+  private ReactionsJson() {}
+
+  /** Null for none. */
+  static @Nullable String write(List<Reaction> reactions) {
+    if (reactions.isEmpty()) {
+      return null;
+    }
+    StringWriter text = new StringWriter();
+    try (JsonGenerator json = JSON.createGenerator(text)) {
+      json.writeStartArray();
+      for (Reaction reaction : reactions) {
+        json.writeStartArray();
+        json.writeString(reaction.reaction());
+        json.writeNumber(reaction.count());
+        for (UserId user : reaction.userIds()) {
+          json.writeNumber(user.value());
+        }
+        json.writeEndArray();
+      }
+      json.writeEndArray();
+    } catch (IOException e) {
+      throw new UncheckedIOException("a text in memory cannot fail to be written", e);
+    }
+    return text.toString();
+  }
+
+  static List<Reaction> read(@Nullable String text) {
+    if (text == null) {
+      return List.of();
+    }
+    try (JsonParser json = JSON.createParser(text)) {
+      json.nextToken();
+      List<Reaction> reactions = new ArrayList<>();
+      while (json.nextToken() == JsonToken.START_ARRAY) {
+        String reaction = json.nextTextValue();
+        long count = json.nextLongValue(0);
+        List<UserId> users = new ArrayList<>(Reaction.NAMED);
+        while (json.nextToken() == JsonToken.VALUE_NUMBER_INT) {
+          users.add(new UserId(json.getLongValue()));
+        }
+        reactions.add(new Reaction(reaction, count, List.copyOf(users)));
+      }
+      return List.copyOf(reactions);
+    } catch (IOException e) {
+      throw new IllegalStateException("reactions that this server did not write", e);
+    }
+  }
+}

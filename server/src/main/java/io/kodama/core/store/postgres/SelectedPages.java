@@ -1,0 +1,82 @@
+package io.kodama.core.store.postgres;
+
+import io.kodama.core.store.MessagePage;
+import io.kodama.core.store.PageRange;
+import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.Selection;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** Pages of some of a room's messages: their {@code seq} has gaps. */
+final class SelectedPages {
+
+  private static final Sql THREAD_AFTER = Sql.of("details", "thread_after");
+  private static final Sql THREAD_BEFORE = Sql.of("details", "thread_before");
+  private static final Sql SHOWN_AFTER = Sql.of("details", "shown_after");
+  private static final Sql SHOWN_BEFORE = Sql.of("details", "shown_before");
+
+  private final PostgresDatabase database;
+
+  SelectedPages(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  /**
+   * @param newest whether the newest ones are wanted, and not the oldest
+   */
+  private record Bounds(long after, long before, boolean newest) {
+
+    static Bounds of(PageRange range) {
+      return switch (range) {
+        case PageRange.After(long after) -> new Bounds(after, Long.MAX_VALUE, false);
+        case PageRange.Before(long before) -> new Bounds(0, before, true);
+        case PageRange.Between(long after, long before) -> new Bounds(after, before, false);
+        case PageRange.Newest() -> new Bounds(0, Long.MAX_VALUE, true);
+      };
+    }
+  }
+
+  /** A standby has them all once it has all that the caller knows of the room. */
+  MessagePage page(RoomId room, Selection selection, PageRange range, int limit, RoomHead known) {
+    Remote remote = database.remote();
+    if (remote != null && selection instanceof Selection.InRoom) {
+      return new RemotePages(remote.rows()).shown(room, range, limit, known);
+    }
+    Bounds bounds = Bounds.of(range);
+    List<RoomRow> rows =
+        database.read(
+            "read some messages of room " + room,
+            connection -> {
+              try (Query statement = sql(selection, bounds).on(connection)) {
+                statement.set("room_id", room.value());
+                statement.set("after", bounds.after());
+                statement.set("before", bounds.before());
+                statement.set("limit", limit + 1);
+                if (selection instanceof Selection.InThread(long seq)) {
+                  statement.set("thread_seq", seq);
+                }
+                return statement.all(RoomRow::read);
+              }
+            },
+            found -> RoomRow.isAt(found, known));
+    List<Message> messages = Pointer.follow(database, RoomRow.pointers(rows));
+    boolean hasMore = messages.size() > limit;
+    List<Message> page = new ArrayList<>(hasMore ? messages.subList(0, limit) : messages);
+    if (bounds.newest()) {
+      Collections.reverse(page);
+    }
+    return new MessagePage(page, hasMore, RoomRow.lastRev(rows));
+  }
+
+  private static Sql sql(Selection selection, Bounds bounds) {
+    return switch (selection) {
+      case Selection.InRoom() -> bounds.newest() ? SHOWN_BEFORE : SHOWN_AFTER;
+      case Selection.InThread _ -> bounds.newest() ? THREAD_BEFORE : THREAD_AFTER;
+    };
+  }
+}

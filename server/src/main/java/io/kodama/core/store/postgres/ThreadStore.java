@@ -1,0 +1,167 @@
+package io.kodama.core.store.postgres;
+
+import io.kodama.core.store.postgres.PostgresDatabase.Work;
+import io.kodama.model.Message;
+import io.kodama.model.Replies;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Slice;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.UnknownCursorException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who follows which threads, and how far they have read them. Who answers in a thread follows it,
+ * and so does who began it, from its first answer on. Given an answer, each call means its thread.
+ */
+public final class ThreadStore {
+
+  private static final Sql FOLLOWED = Sql.of("details", "threads_of_user");
+  private static final Sql FOLLOW = Sql.of("details", "follow_thread");
+  private static final Sql READ = Sql.of("details", "read_thread");
+
+  private final PostgresDatabase database;
+
+  public ThreadStore(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  /**
+   * Where a page ended.
+   *
+   * @param at when the thread was answered last, in milliseconds
+   */
+  private record Cursor(long at, long room, long seq) {
+
+    private static final Pattern FORM = Pattern.compile("(\\d{1,18})\\.(\\d{1,19})\\.(\\d{1,18})");
+    private static final Cursor START = new Cursor(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
+
+    static Cursor parse(String text) {
+      Matcher parts = FORM.matcher(text);
+      if (!parts.matches()) {
+        throw new UnknownCursorException();
+      }
+      RoomId room = RoomId.parse(parts.group(2)).orElseThrow(UnknownCursorException::new);
+      return new Cursor(
+          Long.parseLong(parts.group(1)), room.value(), Long.parseLong(parts.group(3)));
+    }
+
+    @Override
+    public String toString() {
+      return at + "." + room + "." + seq;
+    }
+  }
+
+  /**
+   * The threads that a user follows and may see, answered last first.
+   *
+   * @throws UnknownCursorException when the cursor is none that an earlier page gave out
+   */
+  public Slice<Followed> followed(UserId user, @Nullable String cursor, int limit) {
+    Cursor before = cursor == null ? Cursor.START : Cursor.parse(cursor);
+    List<Pointer.Entry<Followed>> rows =
+        database.autocommit(
+            "list threads of user " + user,
+            connection -> {
+              try (Query statement = FOLLOWED.on(connection)) {
+                statement.set("user_id", user.value());
+                statement.set("before_at", before.at());
+                statement.set("before_room", before.room());
+                statement.set("before_seq", before.seq());
+                statement.set("limit", limit + 1);
+                return statement.all(ThreadStore::followed);
+              }
+            });
+    Slice<Followed> page = Pointer.slice(database, rows, limit);
+    return new Slice<>(
+        page.items().stream()
+            .filter(thread -> thread.message().revision().replies() != null) // none left since
+            .toList(),
+        page.nextCursor());
+  }
+
+  private static Pointer.Entry<Followed> followed(ResultSet row) throws SQLException {
+    long readSeq = row.getLong(3);
+    long unread = row.getLong(4);
+    Pointer<Followed> pointer =
+        Pointer.read(row, 3, message -> new Followed(message, unread, readSeq));
+    Cursor cursor = new Cursor(row.getLong(2), row.getLong(1), pointer.place().seq());
+    return new Pointer.Entry<>(pointer, cursor.toString());
+  }
+
+  /** What a page goes on from when the one before ended here. */
+  public String cursorAfter(Followed last) {
+    Message message = last.message();
+    Replies replies = Objects.requireNonNull(message.revision().replies());
+    return new Cursor(replies.lastAt().toEpochMilli(), message.roomId().value(), message.seq())
+        .toString();
+  }
+
+  /**
+   * @return false when the room has no such message
+   */
+  public boolean follow(RoomId room, long seq, UserId user, boolean follows) {
+    return onceThere(
+        room,
+        seq,
+        "follow a thread in room " + room,
+        connection -> {
+          try (Query statement = FOLLOW.on(connection)) {
+            statement.set("user_id", user.value());
+            statement.set("room_id", room.value());
+            statement.set("seq", seq);
+            statement.set("follows", follows);
+            return statement.one(row -> row.getLong(1)).isPresent();
+          }
+        });
+  }
+
+  /**
+   * Moves a user's marker forward, never back.
+   *
+   * @return false when the room has no such message
+   */
+  public boolean read(RoomId room, long seq, UserId user, long readSeq) {
+    return onceThere(
+        room,
+        seq,
+        "read a thread in room " + room,
+        connection -> {
+          try (Query statement = READ.on(connection)) {
+            statement.set("user_id", user.value());
+            statement.set("room_id", room.value());
+            statement.set("seq", seq);
+            statement.set("read_seq", readSeq);
+            return statement.one(row -> row.getLong(1)).isPresent();
+          }
+        });
+  }
+
+  /** Runs a statement again for which a message was not there, when it comes from elsewhere. */
+  private boolean onceThere(RoomId room, long seq, String what, Work<Boolean> statement) {
+    boolean isDone = database.autocommit(what, statement);
+    Remote remote = isDone ? null : database.remoteInTransaction();
+    if (remote == null) {
+      return isDone;
+    }
+    return database.transact(
+        what,
+        connection -> {
+          remote.arrivals().keep(connection, List.of(new Place(room, seq)));
+          return statement.run(connection);
+        });
+  }
+
+  /**
+   * @param message that begins the thread
+   * @param unread how many answers the user has not read
+   */
+  public record Followed(Message message, long unread, long readSeq) {}
+}

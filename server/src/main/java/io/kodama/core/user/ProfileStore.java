@@ -1,0 +1,273 @@
+package io.kodama.core.user;
+
+import io.kodama.core.store.Profile;
+import io.kodama.core.store.Profile.Status;
+import io.kodama.core.store.Profile.WorkingHours;
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.nio.ByteBuffer;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What people tell of themselves. Each changing call is one transaction. */
+public final class ProfileStore {
+
+  private static final Sql PROFILES = Sql.of("profiles", "profiles_of_users");
+  private static final Sql LOCK = Sql.of("profiles", "lock_profile");
+  private static final Sql WRITE = Sql.of("profiles", "write_profile");
+  private static final Sql DELETE_PICTURE = Sql.of("profiles", "delete_picture");
+  private static final Sql WRITE_PICTURE = Sql.of("profiles", "write_picture");
+  private static final Sql PICTURE = Sql.of("profiles", "find_picture");
+  private static final Sql SHOWN = Sql.of("profiles", "shown_lately");
+  private static final int MOST_SHOWN = 10_000;
+
+  private final PostgresDatabase database;
+
+  public ProfileStore(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  /** Returns the profiles of bots, deactivated users and users who have filled one in. */
+  public Map<UserId, Profile> profiles(Collection<UserId> users) {
+    return users.isEmpty()
+        ? Map.of()
+        : database.autocommit("read profiles", connection -> profiles(connection, users));
+  }
+
+  private static Map<UserId, Profile> profiles(Connection connection, Collection<UserId> users)
+      throws SQLException {
+    try (Query statement = PROFILES.on(connection)) {
+      statement.setLongs("user_ids", users, UserId::value);
+      Map<UserId, Profile> profiles = new HashMap<>();
+      statement.all(row -> profiles.put(new UserId(row.getLong(1)), profile(row)));
+      return profiles;
+    }
+  }
+
+  private static Profile profile(ResultSet row) throws SQLException {
+    return new Profile(
+        row.getString(2),
+        status(row),
+        hours(row),
+        row.getString(7),
+        row.getBoolean(11),
+        row.getBoolean(12));
+  }
+
+  private static @Nullable Status status(ResultSet row) throws SQLException {
+    String emoji = row.getString(8);
+    String text = row.getString(9);
+    return emoji == null && text == null
+        ? null
+        : new Status(emoji, text, Rows.instantOrNull(row, 10));
+  }
+
+  private static @Nullable WorkingHours hours(ResultSet row) throws SQLException {
+    String days = row.getString(3);
+    return days == null
+        ? null
+        : new WorkingHours(
+            Rows.days(days),
+            row.getObject(4, LocalTime.class),
+            row.getObject(5, LocalTime.class),
+            ZoneId.of(row.getString(6)));
+  }
+
+  /** Users as others see them; nothing of those who do not exist. */
+  public List<Person> people(Collection<UserId> users) {
+    return database.transact(
+        "read how users look",
+        connection -> {
+          Map<UserId, Profile> known = profiles(connection, users);
+          return UserStore.findAll(connection, users).stream()
+              .map(user -> new Person(user, known.getOrDefault(user.userId(), Profile.EMPTY)))
+              .toList();
+        });
+  }
+
+  /** Changes what is not null; nothing for a user who does not exist. */
+  public Optional<Person> change(UserId user, Change change) {
+    return database.transact(
+        "change profile of user " + user,
+        connection -> {
+          if (!lock(connection, user)) {
+            return Optional.empty();
+          }
+          Profile before = profile(connection, user);
+          Profile after = changed(before, change);
+          if (!after.equals(before)) {
+            write(connection, user, after);
+          }
+          if (change.displayName() != null || !Objects.equals(before.reading(), after.reading())) {
+            String name =
+                change.displayName() == null
+                    ? user(connection, user).displayName()
+                    : change.displayName();
+            UserStore.rename(connection, user, name);
+          }
+          return Optional.of(new Person(user(connection, user), after));
+        });
+  }
+
+  private static Profile changed(Profile before, Change change) {
+    String reading = change.reading();
+    Status status = change.status();
+    WorkingHours hours = change.workingHours();
+    return new Profile(
+        reading == null ? before.reading() : reading.isEmpty() ? null : reading,
+        status == null
+            ? before.status()
+            : status.emoji() == null && status.text() == null ? null : status,
+        hours == null ? before.workingHours() : hours.days().isEmpty() ? null : hours,
+        before.pictureId(),
+        before.bot(),
+        before.deactivated());
+  }
+
+  /** Gives a user a picture in the place of the one before; null takes it away. */
+  public Optional<Person> setPicture(UserId user, @Nullable Picture picture) {
+    return database.transact(
+        "change picture of user " + user,
+        connection -> {
+          if (!lock(connection, user)) {
+            return Optional.empty();
+          }
+          Profile before = profile(connection, user);
+          String id = picture == null ? null : picture.id();
+          Profile after =
+              new Profile(
+                  before.reading(),
+                  before.status(),
+                  before.workingHours(),
+                  id,
+                  before.bot(),
+                  before.deactivated());
+          if (!after.equals(before)) {
+            replacePicture(connection, user, picture);
+            write(connection, user, after);
+          }
+          return Optional.of(new Person(user(connection, user), after));
+        });
+  }
+
+  private static void replacePicture(Connection connection, UserId user, @Nullable Picture picture)
+      throws SQLException {
+    try (Query statement = DELETE_PICTURE.on(connection)) {
+      statement.set("user_id", user.value());
+      statement.update();
+    }
+    if (picture != null) {
+      try (Query statement = WRITE_PICTURE.on(connection)) {
+        statement.set("picture_id", picture.id());
+        statement.set("user_id", user.value());
+        statement.set("small", picture.small());
+        statement.set("large", picture.large());
+        statement.update();
+      }
+    }
+  }
+
+  private static boolean lock(Connection connection, UserId user) throws SQLException {
+    try (Query statement = LOCK.on(connection)) {
+      statement.set("user_id", user.value());
+      return statement.one(_ -> true).isPresent();
+    }
+  }
+
+  private static Profile profile(Connection connection, UserId user) throws SQLException {
+    return profiles(connection, List.of(user)).getOrDefault(user, Profile.EMPTY);
+  }
+
+  private static User user(Connection connection, UserId user) throws SQLException {
+    return UserStore.findAll(connection, List.of(user)).getFirst();
+  }
+
+  private static void write(Connection connection, UserId user, Profile profile)
+      throws SQLException {
+    Status status = profile.status();
+    WorkingHours hours = profile.workingHours();
+    try (Query statement = WRITE.on(connection)) {
+      statement.set("user_id", user.value());
+      statement.set("reading", profile.reading());
+      statement.set("work_days", hours == null ? null : Rows.digits(hours.days()));
+      statement.set("work_from", hours == null ? null : hours.from());
+      statement.set("work_to", hours == null ? null : hours.to());
+      statement.set("time_zone", hours == null ? null : hours.zone().getId());
+      statement.set("picture_id", profile.pictureId());
+      statement.set("status_emoji", status == null ? null : status.emoji());
+      statement.set("status_text", status == null ? null : status.text());
+      statement.set("status_until", status == null ? null : status.until());
+      statement.update();
+    }
+  }
+
+  /** The bytes of a picture that somebody has now. */
+  public Optional<byte[]> picture(String pictureId, boolean large) {
+    return database.autocommit(
+        "read a picture",
+        connection -> {
+          try (Query statement = PICTURE.on(connection)) {
+            statement.set("picture_id", pictureId);
+            statement.set("large", large);
+            return statement.one(row -> row.getBytes(1));
+          }
+        });
+  }
+
+  /**
+   * Whose name or profile changed within the last time, the oldest first; 10,000 at most. By the
+   * database's clock.
+   */
+  public List<Shown> shownLately(Duration time) {
+    return database.autocommit(
+        "list whose profile changed",
+        connection -> {
+          try (Query statement = SHOWN.on(connection)) {
+            statement.set("millis", time.toMillis());
+            statement.set("limit", MOST_SHOWN);
+            return statement.all(
+                row -> new Shown(new UserId(row.getLong(1)), Rows.instant(row, 2)));
+          }
+        });
+  }
+
+  public Profile profile(UserId user) {
+    return profiles(List.of(user)).getOrDefault(user, Profile.EMPTY);
+  }
+
+  /** Somebody as others see them. */
+  public record Person(User user, Profile profile) {}
+
+  /**
+   * @param reading an empty text for none
+   * @param status one without emoji and text for none
+   * @param workingHours without days for none
+   */
+  public record Change(
+      @Nullable String displayName,
+      @Nullable String reading,
+      @Nullable Status status,
+      @Nullable WorkingHours workingHours) {}
+
+  /** A JPEG in two sizes, under an id that is of these bytes alone. */
+  public record Picture(String id, ByteBuffer small, ByteBuffer large) {}
+
+  /** Somebody looks different to others since then. */
+  public record Shown(UserId userId, Instant at) {}
+}

@@ -1,0 +1,130 @@
+package io.kodama.core.user;
+
+import io.kodama.core.store.TokenHash;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.core.user.TokenStore.Exchange;
+import io.kodama.core.user.TokenStore.Rotation;
+import io.kodama.model.DeviceId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One exchange of a refresh token, within a transaction that holds the family's lock.
+ *
+ * <p>The tokens of a family follow one another in steps. All that were used at one time are one
+ * step: a token and, when its exchange was repeated, the others that came of it. So a token can be
+ * exchanged again only while its step is the last one that was used, which ends as soon as any of
+ * its successors is.
+ */
+final class RefreshRotation {
+
+  private static final Sql INSERT_TOKEN = Sql.of("sign_ins", "insert_refresh_token");
+  private static final Sql LOCK_TOKEN = Sql.of("sign_ins", "lock_refresh_token");
+  private static final Sql USE_TOKEN = Sql.of("sign_ins", "use_refresh_token");
+  private static final Sql LAST_REFRESH = Sql.of("sign_ins", "last_refresh");
+  private static final Sql REVOKE_FAMILY = Sql.of("sign_ins", "revoke_family");
+  private static final Sql DELETE_EXPIRED = Sql.of("sign_ins", "delete_expired_tokens");
+
+  private RefreshRotation() {}
+
+  private record Locked(
+      long familyId,
+      Instant expiresAt,
+      @Nullable Instant usedAt,
+      UserId userId,
+      DeviceId deviceId,
+      boolean revoked) {}
+
+  static Rotation rotate(Connection connection, Exchange exchange) throws SQLException {
+    Instant now = exchange.now();
+    Optional<Locked> found = lock(connection, exchange.hash());
+    if (found.isEmpty() || found.get().revoked() || found.get().expiresAt().isBefore(now)) {
+      return new Rotation.Unknown();
+    }
+    Locked token = found.get();
+    long family = token.familyId();
+    Instant usedAt = token.usedAt();
+    if (usedAt != null && !isRepeat(connection, family, usedAt, exchange)) {
+      revoke(connection, family, now);
+      return new Rotation.Reused(token.userId());
+    }
+    if (usedAt == null) {
+      use(connection, family, now);
+      deleteExpired(connection, family, now);
+    }
+    insert(connection, exchange.next(), family, exchange.nextExpiresAt());
+    return new Rotation.Rotated(family, token.userId(), token.deviceId());
+  }
+
+  /** Whether somebody may still be waiting for what came of the exchange at that time. */
+  private static boolean isRepeat(
+      Connection connection, long family, Instant usedAt, Exchange exchange) throws SQLException {
+    Instant now = exchange.now();
+    boolean recent =
+        !usedAt.isBefore(now.minus(exchange.grace()))
+            && !usedAt.isAfter(now.plus(exchange.grace()));
+    if (!recent) {
+      return false;
+    }
+    try (Query statement = LAST_REFRESH.on(connection)) {
+      statement.set("family_id", family);
+      return statement.one(row -> Rows.instant(row, 1)).filter(usedAt::equals).isPresent();
+    }
+  }
+
+  static void insert(Connection connection, TokenHash hash, long familyId, Instant expiresAt)
+      throws SQLException {
+    try (Query statement = INSERT_TOKEN.on(connection)) {
+      statement.set("hash", hash.value());
+      statement.set("family_id", familyId);
+      statement.set("expires_at", expiresAt);
+      statement.update();
+    }
+  }
+
+  private static Optional<Locked> lock(Connection connection, TokenHash hash) throws SQLException {
+    try (Query statement = LOCK_TOKEN.on(connection)) {
+      statement.set("hash", hash.value());
+      return statement.one(
+          row ->
+              new Locked(
+                  row.getLong(1),
+                  Rows.instant(row, 2),
+                  Rows.instantOrNull(row, 3),
+                  new UserId(row.getLong(4)),
+                  new DeviceId(row.getString(5)),
+                  Rows.instantOrNull(row, 6) != null));
+    }
+  }
+
+  private static void use(Connection connection, long family, Instant now) throws SQLException {
+    try (Query statement = USE_TOKEN.on(connection)) {
+      statement.set("now", now);
+      statement.set("family_id", family);
+      statement.update();
+    }
+  }
+
+  private static void revoke(Connection connection, long family, Instant now) throws SQLException {
+    try (Query statement = REVOKE_FAMILY.on(connection)) {
+      statement.set("now", now);
+      statement.set("family_id", family);
+      statement.update();
+    }
+  }
+
+  private static void deleteExpired(Connection connection, long family, Instant now)
+      throws SQLException {
+    try (Query statement = DELETE_EXPIRED.on(connection)) {
+      statement.set("family_id", family);
+      statement.set("now", now);
+      statement.update();
+    }
+  }
+}

@@ -1,0 +1,341 @@
+package io.kodama.core.user;
+
+import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.TokenHash;
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.model.DeviceId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Refresh tokens and API keys. Only hashes are kept; a token itself is never stored. */
+public final class TokenStore {
+
+  private static final Sql INSERT_FAMILY = Sql.of("sign_ins", "insert_family");
+  private static final Sql REVOKE_BY_TOKEN = Sql.of("sign_ins", "revoke_family_of_token");
+  private static final Sql SIGN_INS = Sql.of("sign_ins", "sign_ins_of_user");
+  private static final Sql REVOKE_SIGN_IN = Sql.of("sign_ins", "revoke_sign_in");
+  private static final Sql EPOCH = Sql.of("credentials", "epoch_of_user");
+  private static final Sql SIGNED_IN_FROM = Sql.of("sign_ins", "has_signed_in_from");
+  private static final Sql SIGNED_IN_ON = Sql.of("sign_ins", "has_signed_in_on");
+  private static final Sql REVOKED_SINCE = Sql.of("sign_ins", "revoked_since");
+  private static final Sql SPEND = Sql.of("sign_ins", "spend_ticket");
+  private static final Sql INSERT_KEY = Sql.of("api_keys", "insert_api_key");
+  private static final Sql FIND_KEY = Sql.of("api_keys", "find_api_key");
+  private static final Sql LIST_KEYS = Sql.of("api_keys", "list_api_keys");
+  private static final Sql REVOKE_KEY = Sql.of("api_keys", "revoke_api_key");
+
+  private final PostgresDatabase database;
+
+  public TokenStore(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  /**
+   * Starts a family of refresh tokens: one sign-in on one device. False for a user who is
+   * deactivated, a bot or unknown, and if the user's credentials were revoked meanwhile.
+   */
+  public boolean startFamily(NewSignIn signIn, Instant now) {
+    return database.transact(
+        "start token family",
+        connection -> {
+          try (Query statement = INSERT_FAMILY.on(connection)) {
+            statement.set("family_id", signIn.id());
+            statement.set("user_id", signIn.userId().value());
+            statement.set("device_id", signIn.deviceId().value());
+            statement.set("client", signIn.client());
+            statement.set("network", signIn.network());
+            statement.set("epoch", signIn.epoch());
+            statement.set("now", now);
+            if (statement.update() == 0) {
+              return false;
+            }
+          }
+          RefreshRotation.insert(connection, signIn.hash(), signIn.id(), signIn.expiresAt());
+          return true;
+        });
+  }
+
+  /**
+   * Exchanges a token for its successor. Since the answer may be lost on the way, the exchange can
+   * be repeated for a moment, for another successor, until one of them is used. A token used again
+   * at any other time revokes the whole family.
+   */
+  public Rotation rotate(Exchange exchange) {
+    return database.transact(
+        "rotate token", connection -> RefreshRotation.rotate(connection, exchange));
+  }
+
+  /** Revokes the family of a token; false when no such token. */
+  public boolean revokeFamily(TokenHash hash, Instant now) {
+    return database.autocommit(
+        "revoke token family",
+        connection -> revoke(connection, REVOKE_BY_TOKEN, now, "hash", hash.value()));
+  }
+
+  /** A user's sign-ins that last, the one used last first; at most 200. */
+  public List<SignIn> signIns(UserId user, Instant now) {
+    return database.autocommit(
+        "list sign-ins",
+        connection -> {
+          try (Query statement = SIGN_INS.on(connection)) {
+            statement.set("user_id", user.value());
+            statement.set("now", now);
+            return statement.all(
+                row ->
+                    new SignIn(
+                        row.getLong(1),
+                        new DeviceId(row.getString(2)),
+                        row.getString(3),
+                        row.getString(4),
+                        Rows.instant(row, 5),
+                        Rows.instant(row, 6)));
+          }
+        });
+  }
+
+  /** Revokes one of a user's sign-ins; false when the user has none like it that lasts. */
+  public boolean revokeSignIn(UserId user, long signInId, Instant now) {
+    return database.autocommit(
+        "revoke sign-in",
+        connection -> {
+          try (Query statement = REVOKE_SIGN_IN.on(connection)) {
+            statement.set("now", now);
+            statement.set("user_id", user.value());
+            statement.set("family_id", signInId);
+            return statement.update() > 0;
+          }
+        });
+  }
+
+  /** The user's current {@link Standing#epoch}; 0 for a user who does not exist. */
+  public long epochOf(UserId user) {
+    return database.autocommit("read a credential epoch", connection -> epochOf(connection, user));
+  }
+
+  /** Returns 0 for no user. */
+  public static long epochOf(Connection connection, @Nullable UserId user) throws SQLException {
+    if (user == null) {
+      return 0;
+    }
+    try (Query statement = EPOCH.on(connection)) {
+      statement.set("user_id", user.value());
+      return statement.one(row -> row.getLong(1)).orElse(0L);
+    }
+  }
+
+  /** Whether a user ever signed in from a network, as far back as sign-ins are kept. */
+  public boolean hasSignedInFrom(String username, String network) {
+    return hasSignedIn("look for a network", SIGNED_IN_FROM, username, network);
+  }
+
+  /** Whether a user ever signed in on a device, as far back as sign-ins are kept. */
+  public boolean hasSignedInOn(String username, DeviceId device) {
+    return hasSignedIn("look for a device", SIGNED_IN_ON, username, device.value());
+  }
+
+  private boolean hasSignedIn(String what, Sql sql, String username, String where) {
+    return database.autocommit(
+        what,
+        connection -> {
+          try (Query statement = sql.on(connection)) {
+            statement.set("username", Rows.key(username));
+            statement.set("place", where);
+            return statement.one(row -> row.getBoolean(1)).orElseThrow();
+          }
+        });
+  }
+
+  /** The sessions, bot tokens and recorded access tokens that were revoked at or after a time. */
+  public List<RevokedSignIn> revokedSince(Instant time) {
+    return database.autocommit(
+        "list revoked sign-ins",
+        connection -> {
+          try (Query statement = REVOKED_SINCE.on(connection)) {
+            statement.set("time", time);
+            return statement.all(row -> new RevokedSignIn(row.getLong(1), Rows.instant(row, 2)));
+          }
+        });
+  }
+
+  /**
+   * Notes that something was used that is good once; false when it was before.
+   *
+   * @param until when it expires by itself, and this can be forgotten
+   */
+  public boolean spend(TokenHash ticket, Instant until) {
+    return database.autocommit(
+        "use a ticket",
+        connection -> {
+          try (Query statement = SPEND.on(connection)) {
+            statement.set("hash", ticket.value());
+            statement.set("until", until);
+            return statement.update() > 0;
+          }
+        });
+  }
+
+  /** Keeps a new key. Only a command does so, and the audit log says it. */
+  public void addApiKey(String name, TokenHash hash, Set<Right> rights, Instant now) {
+    database.transact(
+        "add API key",
+        connection -> {
+          try (Query statement = INSERT_KEY.on(connection)) {
+            statement.set("hash", hash.value());
+            statement.set("name", name);
+            statement.setTexts("rights", rights, TokenStore::word);
+            statement.set("now", now);
+            statement.update();
+          }
+          new AuditLog(connection, Actor.OPERATOR, now).add(Action.API_KEY_MADE, name);
+          return true;
+        });
+  }
+
+  /** The live key with this hash. */
+  public Optional<ApiKey> apiKey(TokenHash hash) {
+    return database.autocommit(
+        "find API key",
+        connection -> {
+          try (Query statement = FIND_KEY.on(connection)) {
+            statement.set("hash", hash.value());
+            return statement.one(TokenStore::apiKey);
+          }
+        });
+  }
+
+  private static ApiKey apiKey(ResultSet row) throws SQLException {
+    return new ApiKey(
+        row.getLong(5),
+        row.getString(1),
+        rights(row.getArray(2)),
+        Rows.instant(row, 3),
+        Optional.ofNullable(Rows.instantOrNull(row, 4)));
+  }
+
+  private static String word(Right right) {
+    return right.name().toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * @param words null for a key that was made before there were rights
+   */
+  public static Set<Right> rights(@Nullable Array words) throws SQLException {
+    if (words == null) {
+      return EnumSet.allOf(Right.class);
+    }
+    Set<Right> rights = EnumSet.noneOf(Right.class);
+    for (String word : (String[]) words.getArray()) {
+      rights.add(Right.valueOf(word.toUpperCase(Locale.ROOT)));
+    }
+    return rights;
+  }
+
+  public List<ApiKey> apiKeys() {
+    return database.autocommit(
+        "list API keys",
+        connection -> {
+          try (Query statement = LIST_KEYS.on(connection)) {
+            return statement.all(TokenStore::apiKey);
+          }
+        });
+  }
+
+  /** Revokes by name; false when there is none alive. */
+  public boolean revokeApiKey(String name, Instant now) {
+    return database.transact(
+        "revoke API key",
+        connection -> {
+          boolean revoked = revoke(connection, REVOKE_KEY, now, "name", name);
+          if (revoked) {
+            new AuditLog(connection, Actor.OPERATOR, now).add(Action.API_KEY_REVOKED, name);
+          }
+          return revoked;
+        });
+  }
+
+  private static boolean revoke(
+      Connection connection, Sql sql, Instant now, String parameter, String text)
+      throws SQLException {
+    try (Query statement = sql.on(connection)) {
+      statement.set("now", now);
+      statement.set(parameter, text);
+      return statement.update() > 0;
+    }
+  }
+
+  /** What an API key may do. */
+  public enum Right {
+    /** Whatever only reads. */
+    READ,
+    /** What people do, in their name. */
+    WRITE,
+    /** What administrators do. */
+    MANAGE
+  }
+
+  /**
+   * A sign-in with its first refresh token.
+   *
+   * @param client what the client says it is, for the user to know it again
+   * @param network the address it came from, as limits count it
+   * @param epoch the user's {@link Standing#epoch} when the password was checked
+   */
+  public record NewSignIn(
+      long id,
+      UserId userId,
+      DeviceId deviceId,
+      String client,
+      String network,
+      TokenHash hash,
+      Instant expiresAt,
+      long epoch) {}
+
+  /**
+   * A refresh token and what is wanted for it.
+   *
+   * @param next the successor
+   * @param grace how long after a token was exchanged its exchange can be repeated
+   */
+  public record Exchange(
+      TokenHash hash, TokenHash next, Instant nextExpiresAt, Instant now, Duration grace) {}
+
+  public record SignIn(
+      long id,
+      DeviceId deviceId,
+      String client,
+      String network,
+      Instant createdAt,
+      Instant lastUsedAt) {}
+
+  public record RevokedSignIn(long id, Instant revokedAt) {}
+
+  public record ApiKey(
+      long id, String name, Set<Right> rights, Instant createdAt, Optional<Instant> revokedAt) {}
+
+  /** What came of {@link #rotate}. */
+  public sealed interface Rotation {
+    record Rotated(long signInId, UserId userId, DeviceId deviceId) implements Rotation {}
+
+    /** Unknown, expired, or of a sign-in that has ended. */
+    record Unknown() implements Rotation {}
+
+    /** Used before, and not just now: the family is revoked by this. */
+    record Reused(UserId userId) implements Rotation {}
+  }
+}

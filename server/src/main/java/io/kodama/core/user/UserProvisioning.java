@@ -1,0 +1,134 @@
+package io.kodama.core.user;
+
+import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.core.user.ExternalIdStore.Kind;
+import io.kodama.core.user.Provisioning.Reason;
+import io.kodama.core.user.Provisioning.Request;
+import io.kodama.core.user.UserStore.NewUser;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Creates users and assigns their external ids in one transaction: all of them or none. */
+final class UserProvisioning {
+
+  private static final Sql LOCK = Sql.of("external_ids", "lock_user_ids");
+  private static final Sql CLAIMS = Sql.of("external_ids", "claims_on_users");
+
+  private final Connection connection;
+  private final boolean rejectExisting;
+
+  /** Accounts by external id, including those assigned in this transaction. */
+  private final Map<String, User> byExternalId = new HashMap<>();
+
+  /** Why an account cannot receive a new external id. */
+  private final Map<UserId, Reason> unavailable = new HashMap<>();
+
+  private final Map<String, Long> assigned = new LinkedHashMap<>();
+  private final Set<UserId> created = new LinkedHashSet<>();
+
+  UserProvisioning(Connection connection, boolean rejectExisting) {
+    this.connection = connection;
+    this.rejectExisting = rejectExisting;
+  }
+
+  Provisioning run(List<Request> requests, AuditLog audit) throws SQLException {
+    Savepoint start = connection.setSavepoint();
+    loadKnown(requests);
+    Map<String, User> byName = insertUnknown(requests);
+    List<User> users = new ArrayList<>(requests.size());
+    for (Request request : requests) {
+      User user = byExternalId.get(request.externalId());
+      if (user == null) {
+        user = Objects.requireNonNull(byName.get(Rows.key(request.user().username())));
+        Reason conflict = claim(request, user);
+        if (conflict != null) {
+          connection.rollback(start);
+          return new Provisioning.Conflict(request.user().username(), conflict);
+        }
+      }
+      users.add(user);
+    }
+    ExternalIdStore.insert(connection, Kind.USER, assigned);
+    audit.addAll(Action.USER_CREATED, List.copyOf(created), null);
+    return new Provisioning.Done(users, created.size());
+  }
+
+  private void loadKnown(List<Request> requests) throws SQLException {
+    List<String> wanted =
+        requests.stream().map(Request::externalId).filter(Objects::nonNull).toList();
+    if (wanted.isEmpty()) {
+      return;
+    }
+    try (Query statement = LOCK.on(connection)) {
+      statement.run();
+    }
+    Map<String, Long> known = ExternalIdStore.find(connection, Kind.USER, wanted);
+    Map<Long, User> users =
+        UserStore.findAll(connection, known.values().stream().map(UserId::new).toList()).stream()
+            .collect(Collectors.toMap(user -> user.userId().value(), user -> user));
+    known.forEach(
+        (externalId, id) -> byExternalId.put(externalId, Objects.requireNonNull(users.get(id))));
+  }
+
+  /** Inserts the users whose external id is new or absent, and returns the accounts by name. */
+  private Map<String, User> insertUnknown(List<Request> requests) throws SQLException {
+    Set<String> seen = new HashSet<>(byExternalId.keySet());
+    Map<String, NewUser> byKey = new TreeMap<>(); // one order, so two calls cannot deadlock
+    for (Request request : requests) {
+      if (request.externalId() == null || seen.add(request.externalId())) {
+        byKey.putIfAbsent(Rows.key(request.user().username()), request.user());
+      }
+    }
+    if (byKey.isEmpty()) {
+      return Map.of();
+    }
+    Map<String, User> byName = UserStore.insertAll(connection, byKey);
+    try (Query statement = CLAIMS.on(connection)) {
+      statement.setLongs("user_ids", byName.values(), user -> user.userId().value());
+      statement.all(
+          row ->
+              unavailable.put(
+                  new UserId(row.getLong(1)),
+                  row.getBoolean(2) ? Reason.PRIVILEGED : Reason.OTHER_EXTERNAL_ID));
+    }
+    return byName;
+  }
+
+  /** Returns why the account cannot be the result of this request, or null if it can. */
+  private @Nullable Reason claim(Request request, User user) {
+    if (user.userId().equals(request.user().userId())) {
+      created.add(user.userId());
+    } else if (rejectExisting) {
+      return Reason.EXISTS;
+    }
+    String externalId = request.externalId();
+    if (externalId == null) {
+      return null;
+    }
+    Reason conflict = unavailable.putIfAbsent(user.userId(), Reason.OTHER_EXTERNAL_ID);
+    if (conflict == null) {
+      byExternalId.put(externalId, user);
+      assigned.put(externalId, user.userId().value());
+    }
+    return conflict;
+  }
+}

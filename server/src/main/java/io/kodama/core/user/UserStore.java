@@ -1,0 +1,520 @@
+package io.kodama.core.user;
+
+import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.Credential;
+import io.kodama.core.store.Standing;
+import io.kodama.core.store.TokenHash;
+import io.kodama.core.store.postgres.CredentialRevocation;
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.feature.invitations.InviteUse;
+import io.kodama.feature.signin.Admission;
+import io.kodama.feature.signin.oidc.IdentityStore;
+import io.kodama.feature.signin.oidc.IdentityStore.NewIdentity;
+import io.kodama.feature.signin.passkey.PasskeyStore;
+import io.kodama.feature.signin.session.CredentialStore;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.SearchKey;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Users and their passwords (hashed by the caller). User names are unique without regard to case.
+ */
+public final class UserStore {
+
+  private static final Sql LOCK_FIRST = Sql.of("users", "lock_first_user");
+  private static final Sql IS_UNCLAIMED = Sql.of("users", "is_unclaimed");
+  private static final Sql INSERT = Sql.of("users", "insert_user");
+  private static final Sql SET_EMAIL = Sql.of("users", "set_email");
+  private static final Sql INSERT_ALL = Sql.of("users", "insert_users");
+  private static final Sql BY_NAMES = Sql.of("users", "users_by_names");
+  private static final Sql BY_IDS = Sql.of("users", "users_by_ids");
+  private static final Sql CREDENTIALS = Sql.of("users", "find_credentials");
+  private static final Sql BEGINNING = Sql.of("users", "users_beginning");
+  private static final Sql CONTAINING = Sql.of("users", "users_containing");
+  private static final Sql READING = Sql.of("profiles", "reading_of_user");
+  private static final Sql RENAME = Sql.of("users", "rename_user");
+  private static final Sql SET_PASSWORD = Sql.of("users", "set_password");
+  private static final Sql REPLACE_HASH = Sql.of("users", "replace_password_hash");
+  private static final Sql SWITCH_OFF = Sql.of("users", "switch_off_user");
+  private static final Sql SWITCHED_OFF = Sql.of("users", "switched_off_users");
+  private static final Sql STANDINGS = Sql.of("people", "standings_since");
+  private static final Sql STANDINGS_OF = Sql.of("credentials", "read_standings");
+  private static final Sql MAKE_ADMINS = Sql.of("users", "make_admins");
+
+  private final PostgresDatabase database;
+
+  public UserStore(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  /**
+   * The same for somebody who signs in through a provider.
+   *
+   * @param identity null for none
+   */
+  public Admission.Outcome create(
+      NewUser user, @Nullable NewIdentity identity, Admission admission, Actor by) {
+    return database.transact(
+        "create user",
+        connection -> {
+          try (Query statement = LOCK_FIRST.on(connection)) {
+            statement.run();
+          }
+          if (identity != null
+              && IdentityStore.find(connection, identity.issuer(), identity.subject())
+                  .isPresent()) {
+            return new Admission.Outcome.IdentityTaken();
+          }
+          return switch (admission) {
+            case Admission.Open() -> created(connection, user, identity, by, null);
+            case Admission.First() ->
+                isUnclaimed(connection)
+                    ? created(connection, user, identity, by, null)
+                    : new Admission.Outcome.NotAdmitted();
+            case Admission.Invited(TokenHash code, boolean adminsOnly) -> {
+              Optional<InviteUse> invite =
+                  InviteUse.lock(connection, code, user.now())
+                      .filter(found -> found.admits(adminsOnly));
+              yield invite.isPresent()
+                  ? created(connection, user, identity, by, invite.get())
+                  : new Admission.Outcome.NotAdmitted();
+            }
+          };
+        });
+  }
+
+  private static Admission.Outcome created(
+      Connection connection,
+      NewUser user,
+      @Nullable NewIdentity identity,
+      Actor by,
+      @Nullable InviteUse invite)
+      throws SQLException {
+    Optional<User> created = insert(connection, user, identity != null);
+    if (created.isEmpty()) {
+      return new Admission.Outcome.NameTaken();
+    }
+    if (identity != null
+        && !IdentityStore.insert(connection, user.userId(), identity, user.now())) {
+      throw new IllegalStateException("linked to somebody else at this moment; try again");
+    }
+    if (user.passkey() != null
+        && !PasskeyStore.insert(connection, user.userId(), user.passkey(), user.now())) {
+      throw new IllegalStateException("this passkey is somebody else's");
+    }
+    List<RoomId> rooms = List.of();
+    if (invite != null) {
+      rooms = invite.join(user.userId(), user.now());
+      invite.count(user.userId());
+      if (invite.email() != null) {
+        try (Query statement = SET_EMAIL.on(connection)) {
+          statement.set("email", invite.email());
+          statement.set("user_id", user.userId().value());
+          statement.update();
+        }
+      }
+    }
+    new AuditLog(connection, by, user.now())
+        .add(
+            Action.USER_REGISTERED,
+            user.userId().toString(),
+            invite == null ? null : "invitation " + invite.id());
+    return new Admission.Outcome.Created(created.get(), rooms);
+  }
+
+  private static boolean isUnclaimed(Connection connection) throws SQLException {
+    try (Query statement = IS_UNCLAIMED.on(connection)) {
+      return statement.one(row -> row.getBoolean(1)).orElseThrow();
+    }
+  }
+
+  /** Whether that right is one now. */
+  public boolean admits(Admission admission, Instant now) {
+    return switch (admission) {
+      case Admission.Open() -> true;
+      case Admission.First() ->
+          database.autocommit(
+              "see whether somebody administers the server", UserStore::isUnclaimed);
+      case Admission.Invited(TokenHash code, boolean adminsOnly) ->
+          database.autocommit(
+              "see whether an invitation is good",
+              connection ->
+                  InviteUse.find(connection, code, now)
+                      .filter(invite -> invite.admits(adminsOnly))
+                      .isPresent());
+    };
+  }
+
+  public static Optional<User> insert(Connection connection, NewUser user, boolean hasIdentity)
+      throws SQLException {
+    try (Query statement = INSERT.on(connection)) {
+      statement.set("user_id", user.userId().value());
+      statement.set("username", user.username());
+      statement.set("username_key", Rows.key(user.username()));
+      statement.set("display_name", user.displayName());
+      statement.set("display_key", Rows.key(user.displayName()));
+      statement.set("search_key", SearchKey.of(user.displayName(), user.username()));
+      statement.set("password_hash", user.passwordHash());
+      statement.set(
+          "may_be_admin", user.passwordHash() != null || user.passkey() != null || hasIdentity);
+      statement.set("now", user.now());
+      return statement.one(Rows::user);
+    }
+  }
+
+  /** Creates those that do not exist, in one transaction; returns all, in the order given. */
+  public List<User> createAll(List<NewUser> users) {
+    if (users.isEmpty()) {
+      return List.of();
+    }
+    // In the order of names: two calls that make the same users cannot deadlock.
+    Map<String, NewUser> byKey = new TreeMap<>();
+    users.forEach(user -> byKey.putIfAbsent(Rows.key(user.username()), user));
+    Map<String, User> created =
+        database.transact(
+            "create " + users.size() + " users", connection -> insertAll(connection, byKey));
+    return users.stream()
+        .map(user -> Objects.requireNonNull(created.get(Rows.key(user.username()))))
+        .toList();
+  }
+
+  /**
+   * Creates users for an application and audits each. A known external id returns its user.
+   * Otherwise an existing username returns that account, unless that is a {@link
+   * Provisioning.Conflict}.
+   *
+   * @param rejectExisting whether every existing username is a conflict
+   */
+  public Provisioning provision(
+      List<Provisioning.Request> requests, boolean rejectExisting, Actor by, Instant now) {
+    return database.transact(
+        "provision " + requests.size() + " users",
+        connection ->
+            new UserProvisioning(connection, rejectExisting)
+                .run(requests, new AuditLog(connection, by, now)));
+  }
+
+  static Map<String, User> insertAll(Connection connection, Map<String, NewUser> byKey)
+      throws SQLException {
+    Collection<NewUser> users = byKey.values();
+    try (Query statement = INSERT_ALL.on(connection)) {
+      statement.set("now", users.iterator().next().now());
+      statement.setLongs("user_ids", users, u -> u.userId().value());
+      statement.setTexts("usernames", users, NewUser::username);
+      statement.setTexts("username_keys", users, u -> Rows.key(u.username()));
+      statement.setTexts("display_names", users, NewUser::displayName);
+      statement.setTexts("display_keys", users, u -> Rows.key(u.displayName()));
+      statement.setTexts("search_keys", users, u -> SearchKey.of(u.displayName(), u.username()));
+      statement.update();
+    }
+    try (Query statement = BY_NAMES.on(connection)) {
+      statement.setTexts("username_keys", byKey.keySet(), name -> name);
+      Map<String, User> found = new HashMap<>();
+      statement.all(row -> found.put(row.getString(6), Rows.user(row)));
+      return found;
+    }
+  }
+
+  public Optional<User> find(UserId id) {
+    return findAll(List.of(id)).stream().findFirst();
+  }
+
+  public List<User> findAll(Collection<UserId> ids) {
+    return database.autocommit("find users", connection -> findAll(connection, ids));
+  }
+
+  static List<User> findAll(Connection connection, Collection<UserId> ids) throws SQLException {
+    try (Query statement = BY_IDS.on(connection)) {
+      statement.setLongs("user_ids", ids, UserId::value);
+      return statement.all(Rows::user);
+    }
+  }
+
+  public Optional<Credentials> credentials(String username) {
+    return database.autocommit(
+        "find credentials",
+        connection -> {
+          try (Query statement = CREDENTIALS.on(connection)) {
+            statement.set("username", Rows.key(username));
+            return statement.one(
+                row -> new Credentials(Rows.user(row), row.getString(6), row.getLong(7)));
+          }
+        });
+  }
+
+  /**
+   * By a text anywhere in user name or display name, however it is written. Those that begin with
+   * it come first, then those with a word that does; alphabetically otherwise. An empty text finds
+   * people only, any other also the accounts of programs.
+   */
+  public List<User> search(String text, int limit) {
+    String part = SearchKey.part(text);
+    List<User> beginning =
+        database.read(
+            "search users",
+            connection -> {
+              try (Query statement = BEGINNING.on(connection)) {
+                statement.set("prefix", part.isEmpty() ? "" : Rows.key(text));
+                statement.set("beginning", part.isEmpty() ? null : "\n" + part);
+                statement.set("limit", limit);
+                return statement.all(Rows::user);
+              }
+            });
+    if (beginning.size() == limit || part.isEmpty()) {
+      return beginning;
+    }
+    List<User> containing =
+        database.read(
+            "search users",
+            connection -> {
+              try (Query statement = CONTAINING.on(connection)) {
+                statement.set("part", part);
+                statement.set("limit", limit);
+                return statement.all(Rows::user);
+              }
+            });
+    return Stream.concat(beginning.stream(), containing.stream()).distinct().limit(limit).toList();
+  }
+
+  public Optional<User> rename(UserId id, String displayName) {
+    return database.autocommit("rename user", connection -> rename(connection, id, displayName));
+  }
+
+  public static Optional<User> rename(Connection connection, UserId id, String displayName)
+      throws SQLException {
+    Optional<User> user = findAll(connection, List.of(id)).stream().findFirst();
+    if (user.isEmpty()) {
+      return user;
+    }
+    Optional<String> reading;
+    try (Query statement = READING.on(connection)) {
+      statement.set("user_id", id.value());
+      reading = statement.one(row -> row.getString(1));
+    }
+    try (Query statement = RENAME.on(connection)) {
+      statement.set("display_name", displayName);
+      statement.set("display_key", Rows.key(displayName));
+      statement.set(
+          "search_key", SearchKey.of(displayName, user.get().username(), reading.orElse("")));
+      statement.set("user_id", id.value());
+      return statement.one(Rows::user);
+    }
+  }
+
+  /**
+   * Whose standing changed at or after a time, by the database's clock, and what it is now. Who is
+   * deactivated has no good token, whatever it says.
+   */
+  public List<Standing> standingsSince(Instant time) {
+    return database.autocommit(
+        "list whose standing changed",
+        connection -> {
+          try (Query statement = STANDINGS.on(connection)) {
+            statement.set("time", time);
+            return statement.all(Rows::standing);
+          }
+        });
+  }
+
+  /** The current status of those of these users who exist. A removed user is deactivated. */
+  public List<Standing> standings(Collection<UserId> ids) {
+    return database.autocommit(
+        "find the status of users", connection -> standings(connection, ids));
+  }
+
+  public static List<Standing> standings(Connection connection, Collection<UserId> ids)
+      throws SQLException {
+    try (Query statement = STANDINGS_OF.on(connection)) {
+      statement.setLongs("user_ids", ids, UserId::value);
+      return statement.all(Rows::standing);
+    }
+  }
+
+  /**
+   * Replaces the password hash and revokes the user's credentials, in one transaction. Does nothing
+   * for a user who does not exist.
+   *
+   * @param kept as in {@link CredentialStore#revokeAll}
+   */
+  public void changePassword(UserId id, String passwordHash, Credential kept, Instant now) {
+    database.transact(
+        "change password", connection -> changePassword(connection, id, passwordHash, kept, now));
+  }
+
+  public static int changePassword(
+      Connection connection, UserId id, String passwordHash, Credential kept, Instant now)
+      throws SQLException {
+    CredentialRevocation.revokeAll(connection, id, kept, now);
+    try (Query statement = SET_PASSWORD.on(connection)) {
+      statement.set("password_hash", passwordHash);
+      statement.set("user_id", id.value());
+      return statement.update();
+    }
+  }
+
+  /** Replaces a hash by another of the same password, unless it has been replaced meanwhile. */
+  public void replaceHash(UserId id, String oldHash, String newHash) {
+    database.autocommit(
+        "replace a password's hash",
+        connection -> {
+          try (Query statement = REPLACE_HASH.on(connection)) {
+            statement.set("password_hash", newHash);
+            statement.set("user_id", id.value());
+            statement.set("replaced", oldHash);
+            return statement.update();
+          }
+        });
+  }
+
+  /**
+   * Takes from a user the password, the rights of an administrator and every sign-in: all or
+   * nothing. What the user wrote stays. A new password switches the account on again.
+   */
+  public void switchOff(UserId id, Instant now) {
+    database.transact(
+        "switch off user",
+        connection -> {
+          CredentialRevocation.revokeAll(connection, id, Credential.NONE, now);
+          try (Query statement = SWITCH_OFF.on(connection)) {
+            statement.set("user_id", id.value());
+            statement.run();
+            return true;
+          }
+        });
+  }
+
+  /** Those of the named that are switched off. */
+  public List<User> switchedOff(Collection<String> usernames) {
+    return database.autocommit(
+        "find users switched off",
+        connection -> {
+          try (Query statement = SWITCHED_OFF.on(connection)) {
+            statement.setTexts("username_keys", usernames, Rows::key);
+            return statement.all(Rows::user);
+          }
+        });
+  }
+
+  private record Named(UserId id, String key, String username, boolean before) {}
+
+  /** Names administrators by user name; unknown names are ignored and returned. */
+  public NewAdmins makeAdmins(Collection<String> usernames, Actor by, Instant now) {
+    if (usernames.isEmpty()) {
+      return new NewAdmins(List.of(), List.of());
+    }
+    List<Named> found =
+        database.transact(
+            "make admins",
+            connection -> {
+              List<Named> named = makeAdmins(connection, usernames);
+              AuditLog log = new AuditLog(connection, by, now);
+              for (Named one : named) {
+                if (!one.before()) {
+                  log.add(Action.ADMIN_NAMED, one.id().toString());
+                }
+              }
+              return named;
+            });
+    Set<String> keys = found.stream().map(Named::key).collect(Collectors.toSet());
+    return new NewAdmins(
+        found.stream().filter(one -> !one.before()).map(Named::username).toList(),
+        usernames.stream().filter(name -> !keys.contains(Rows.key(name))).toList());
+  }
+
+  private static List<Named> makeAdmins(Connection connection, Collection<String> usernames)
+      throws SQLException {
+    try (Query statement = MAKE_ADMINS.on(connection)) {
+      statement.setTexts("username_keys", usernames, Rows::key);
+      return statement.all(
+          row ->
+              new Named(
+                  new UserId(row.getLong(4)),
+                  row.getString(1),
+                  row.getString(2),
+                  row.getBoolean(3)));
+    }
+  }
+
+  /**
+   * Creates a user; the first one on an empty server becomes its administrator, and so does the
+   * next one where {@link #switchOff} left none. Nothing when the name is taken.
+   */
+  public Optional<User> create(NewUser user) {
+    return create(user, new Admission.Open(), new Actor(user.userId(), null, ""))
+            instanceof Admission.Outcome.Created(User created, _)
+        ? Optional.of(created)
+        : Optional.empty();
+  }
+
+  /** The same for somebody who needs a right to come. A refusal changes nothing. */
+  public Admission.Outcome create(NewUser user, Admission admission, Actor by) {
+    return create(user, null, admission, by);
+  }
+
+  /**
+   * What came of {@link #makeAdmins}.
+   *
+   * @param named user names of those who were none before
+   * @param unknown names that nobody has
+   */
+  public record NewAdmins(List<String> named, List<String> unknown) {}
+
+  /**
+   * @param username empty for somebody who was removed, of whom nothing but the id is left
+   */
+  public record User(
+      UserId userId, String username, String displayName, boolean admin, Instant createdAt) {
+
+    public boolean isFormer() {
+      return username.isEmpty();
+    }
+  }
+
+  /**
+   * @param passwordHash null for a user who cannot sign in with a password (made by an
+   *     application's backend, or with a passkey)
+   * @param passkey null for none
+   */
+  public record NewUser(
+      UserId userId,
+      String username,
+      String displayName,
+      @Nullable String passwordHash,
+      Instant now,
+      PasskeyStore.@Nullable NewPasskey passkey) {
+
+    /** Without a passkey. */
+    public NewUser(
+        UserId userId,
+        String username,
+        String displayName,
+        @Nullable String passwordHash,
+        Instant now) {
+      this(userId, username, displayName, passwordHash, now, null);
+    }
+  }
+
+  /**
+   * @param epoch the {@link Standing#epoch} that belongs to this password hash
+   */
+  public record Credentials(User user, @Nullable String passwordHash, long epoch) {}
+}

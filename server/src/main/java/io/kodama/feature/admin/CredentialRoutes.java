@@ -1,0 +1,103 @@
+package io.kodama.feature.admin;
+
+import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
+import static io.kodama.core.rest.Permission.ADMIN_READ;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.rest.Answer;
+import io.kodama.core.rest.Call;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Problem;
+import io.kodama.feature.integrations.incoming.WebhookRoutes;
+import io.kodama.feature.integrations.outgoing.ListenerStore;
+import io.kodama.feature.signin.session.CredentialRegistry;
+import io.kodama.feature.signin.session.CredentialStore.Entry;
+import io.kodama.feature.signin.session.CredentialStore.Kind;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Slice;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Lets administrators list and revoke the long-lived credentials of a user. */
+public final class CredentialRoutes {
+
+  private static final String ALL = "/admin/users/:user_id/credentials";
+
+  private final CredentialRegistry credentials;
+  private final WebhookRoutes incomingWebhooks;
+  private final ListenerStore outgoingWebhooks;
+  private final InstantSource clock;
+
+  public CredentialRoutes(
+      CredentialRegistry credentials,
+      WebhookRoutes incomingWebhooks,
+      ListenerStore outgoingWebhooks,
+      InstantSource clock) {
+    this.credentials = credentials;
+    this.incomingWebhooks = incomingWebhooks;
+    this.outgoingWebhooks = outgoingWebhooks;
+    this.clock = clock;
+  }
+
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("GET", ALL, ADMIN_READ, this::list),
+        Endpoint.of("DELETE", ALL + "/:credential_id", ADMIN_MANAGE, this::revoke));
+  }
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record CredentialView(
+      String credentialId,
+      String kind,
+      @Nullable String name,
+      @Nullable RoomId roomId,
+      @Nullable UserId issuedBy,
+      Instant createdAt,
+      @Nullable Instant expiresAt,
+      @Nullable Instant lastUsedAt) {
+
+    static CredentialView of(Entry entry) {
+      return new CredentialView(
+          Long.toString(entry.id()),
+          entry.kind().name().toLowerCase(Locale.ROOT),
+          entry.name(),
+          entry.roomId(),
+          entry.issuer().users().stream().findFirst().orElse(null),
+          entry.createdAt(),
+          entry.expiresAt(),
+          entry.lastUsedAt());
+    }
+  }
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Page(List<CredentialView> credentials, @Nullable String nextCursor) {}
+
+  private Answer list(Call call) {
+    Slice<Entry> page =
+        credentials.list(call.userInPath(), call.text("cursor"), call.limit(200, 50));
+    return Answer.ok(
+        new Page(page.items().stream().map(CredentialView::of).toList(), page.nextCursor()));
+  }
+
+  private Answer revoke(Call call) {
+    UserId user = call.userInPath();
+    Entry entry =
+        credentials
+            .find(user, call.idInPath("credential_id"))
+            .orElseThrow(() -> Problem.notFound("credential"));
+    if (entry.kind() == Kind.INCOMING_WEBHOOK) {
+      incomingWebhooks.revoke(entry.id(), Objects.requireNonNull(entry.roomId()), call.actor());
+    } else if (entry.kind() == Kind.OUTGOING_WEBHOOK) {
+      outgoingWebhooks.remove(
+          entry.id(), Objects.requireNonNull(entry.roomId()), call.actor(), clock.instant());
+    } else {
+      credentials.revoke(user, entry.id(), call.actor());
+    }
+    return Answer.done();
+  }
+}

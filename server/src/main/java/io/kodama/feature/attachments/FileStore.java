@@ -1,0 +1,293 @@
+package io.kodama.feature.attachments;
+
+import io.kodama.core.store.postgres.FileRow;
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.model.Attachment;
+import io.kodama.model.Attachment.Shape;
+import io.kodama.model.FileId;
+import io.kodama.model.Ids;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Slice;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.UnknownCursorException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What files there are. One belongs to its room: members may see it once a message has it, until
+ * then only who sent it. With its message it is gone. Their bytes lie in a vault.
+ */
+public final class FileStore {
+
+  /** For how long a file may wait until a message takes it up. */
+  public static final Duration WAITING = Duration.ofDays(1);
+
+  private static final Sql ADD = Sql.of("files", "add_file");
+  private static final Sql EXPECT = Sql.of("files", "expect_file");
+  private static final Sql FIND = Sql.of("files", "find_file");
+  private static final Sql VISIBLE = Sql.of("files", "visible_files");
+  private static final Sql REMOVE = Sql.of("files", "remove_file");
+  private static final Sql OF_ROOM = Sql.of("files", "files_of_room");
+  private static final Sql ALL = Sql.of("files", "all_files");
+  private static final Sql COUNT = Sql.of("files", "count_files");
+  private static final Sql DROP_WAITING = Sql.of("files", "drop_waiting_files");
+  private static final Sql REMOVED = Sql.of("files", "removed_files");
+  private static final Sql FORGET = Sql.of("files", "forget_removed_files");
+
+  private final PostgresDatabase database;
+
+  public FileStore(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  /** The bytes of a file are about to be kept; they go again unless it is added within a day. */
+  public void expect(FileId file) {
+    database.autocommit(
+        "expect file " + file,
+        connection -> {
+          try (Query statement = EXPECT.on(connection)) {
+            statement.set("file_id", file.value());
+            return statement.update();
+          }
+        });
+  }
+
+  /**
+   * From now on a message can name it: its bytes are there.
+   *
+   * @throws IllegalStateException when it was not expected, or too long ago
+   */
+  public void add(NewFile added) {
+    Attachment file = added.file();
+    Shape shape = file.shape();
+    int rows =
+        database.autocommit(
+            "add file " + file.fileId(),
+            connection -> {
+              try (Query statement = ADD.on(connection)) {
+                statement.set("file_id", file.fileId().value());
+                statement.set("room_id", added.room().value());
+                statement.set("user_id", added.sender().value());
+                statement.set("name", file.name());
+                statement.set("content_type", file.contentType());
+                statement.set("size", file.size());
+                statement.set("sum", added.sha256());
+                statement.setOrNull("width", shape == null ? null : (long) shape.width());
+                statement.setOrNull("height", shape == null ? null : (long) shape.height());
+                statement.setOrNull("duration_ms", file.durationMs());
+                statement.setLongs("previews", file.previews(), Integer::longValue);
+                statement.set("created_at", added.createdAt());
+                return statement.update();
+              }
+            });
+    if (rows == 0) {
+      throw new IllegalStateException("file " + file.fileId() + " was not expected");
+    }
+  }
+
+  /** Empty also when the reader may not see it. */
+  public Optional<Found> find(FileId file, UserId reader) {
+    return database.autocommit(
+        "find file " + file,
+        connection -> {
+          try (Query statement = FIND.on(connection)) {
+            statement.set("file_id", file.value());
+            statement.set("user_id", reader.value());
+            return statement.one(
+                row ->
+                    new Found(
+                        FileRow.read(row),
+                        ByteBuffer.wrap(row.getBytes(FileRow.COLUMNS + 1)).asReadOnlyBuffer()));
+          }
+        });
+  }
+
+  /** Those of the files that the reader may see. */
+  public List<Attachment> visible(Collection<FileId> files, UserId reader) {
+    return database.autocommit(
+        "find files",
+        connection -> {
+          try (Query statement = VISIBLE.on(connection)) {
+            statement.setLongs("file_ids", files, FileId::value);
+            statement.set("user_id", reader.value());
+            return statement.all(FileRow::read);
+          }
+        });
+  }
+
+  /** Removes a file that no message has. */
+  public Removal remove(FileId file, UserId user) {
+    return database.autocommit(
+        "remove file " + file,
+        connection -> {
+          try (Query statement = REMOVE.on(connection)) {
+            statement.set("file_id", file.value());
+            statement.set("user_id", user.value());
+            return statement
+                .one(
+                    row -> {
+                      if (row.getLong(1) != user.value()) {
+                        return Removal.NOT_OWN;
+                      }
+                      return row.getBoolean(2) ? Removal.TAKEN : Removal.DONE;
+                    })
+                .orElse(Removal.NO_FILE);
+          }
+        });
+  }
+
+  /**
+   * The files of a room's messages, those of the newest message first. Membership is the caller's
+   * to check.
+   *
+   * @throws UnknownCursorException when the cursor is none that an earlier page gave out
+   */
+  public Slice<Sent> ofRoom(RoomId room, @Nullable String cursor, int limit) {
+    String[] last = cursor == null ? new String[0] : cursor.split("-", -1);
+    if (cursor != null && last.length != 2) {
+      throw new UnknownCursorException();
+    }
+    long beforeSeq = cursor == null ? Long.MAX_VALUE : number(last[0]);
+    long beforeFile = cursor == null ? Long.MAX_VALUE : number(last[1]);
+    List<Sent> rows =
+        database.autocommit(
+            "read the files of room " + room,
+            connection -> {
+              try (Query statement = OF_ROOM.on(connection)) {
+                statement.set("room_id", room.value());
+                statement.set("before_seq", beforeSeq);
+                statement.set("before_file", beforeFile);
+                statement.set("limit", limit + 1);
+                return statement.all(
+                    row ->
+                        new Sent(
+                            FileRow.read(row),
+                            row.getLong(FileRow.COLUMNS + 1),
+                            new UserId(row.getLong(FileRow.COLUMNS + 2)),
+                            Rows.instant(row, FileRow.COLUMNS + 3)));
+              }
+            });
+    if (rows.size() <= limit) {
+      return new Slice<>(rows, null);
+    }
+    List<Sent> page = List.copyOf(rows.subList(0, limit));
+    Sent end = page.getLast();
+    return new Slice<>(page, end.seq() + "-" + end.file().fileId());
+  }
+
+  private static long number(String text) {
+    return Ids.parse(text).orElseThrow(UnknownCursorException::new);
+  }
+
+  /**
+   * Every file whose bytes are to be there, in the order of their ids.
+   *
+   * @param after the id of the last one of the page before; 0 for the first page
+   */
+  public List<Stored> all(long after, int limit) {
+    return database.autocommit(
+        "read all files",
+        connection -> {
+          try (Query statement = ALL.on(connection)) {
+            statement.set("after", after);
+            statement.set("limit", limit);
+            return statement.all(
+                row -> {
+                  byte[] sum = row.getBytes(FileRow.COLUMNS + 1);
+                  return new Stored(
+                      FileRow.read(row),
+                      sum == null ? null : ByteBuffer.wrap(sum).asReadOnlyBuffer());
+                });
+          }
+        });
+  }
+
+  /** How many {@link #all} has. */
+  public long count() {
+    return database.autocommit(
+        "count files",
+        connection -> {
+          try (Query statement = COUNT.on(connection)) {
+            return statement.one(row -> row.getLong(1)).orElse(0L);
+          }
+        });
+  }
+
+  /** Forgets some files that were sent before a time and that no message took up. */
+  public int dropWaiting(Instant before, int limit) {
+    return database.autocommit(
+        "drop files that no message took up",
+        connection -> {
+          try (Query statement = DROP_WAITING.on(connection)) {
+            statement.set("before", before);
+            statement.set("limit", limit);
+            return statement.update();
+          }
+        });
+  }
+
+  /** Files that nobody can reach any more for so long, and whose bytes are still there. */
+  public List<FileId> removed(Duration since, int limit) {
+    return database.autocommit(
+        "look for removed files",
+        connection -> {
+          try (Query statement = REMOVED.on(connection)) {
+            statement.set("millis", since.toMillis());
+            statement.set("limit", limit);
+            return statement.all(row -> new FileId(row.getLong(1)));
+          }
+        });
+  }
+
+  /** The bytes of these are gone. */
+  public void forgetRemoved(Collection<FileId> files) {
+    database.autocommit(
+        "forget removed files",
+        connection -> {
+          try (Query statement = FORGET.on(connection)) {
+            statement.setLongs("file_ids", files, FileId::value);
+            return statement.update();
+          }
+        });
+  }
+
+  /**
+   * A file that was kept and has no message yet.
+   *
+   * @param sha256 of the bytes that are kept
+   */
+  public record NewFile(
+      Attachment file, RoomId room, UserId sender, ByteBuffer sha256, Instant createdAt) {}
+
+  /** A file as a download needs it. */
+  public record Found(Attachment file, ByteBuffer sha256) {}
+
+  /**
+   * A file whose bytes are to be there.
+   *
+   * @param sha256 null of one that was deleted and is held
+   */
+  public record Stored(Attachment file, @Nullable ByteBuffer sha256) {}
+
+  /** A file in the list of its room. */
+  public record Sent(Attachment file, long seq, UserId sender, Instant timestamp) {}
+
+  /** What became of a wish to remove a file. */
+  public enum Removal {
+    DONE,
+    /** A message has it. */
+    TAKEN,
+    /** Somebody else sent it. */
+    NOT_OWN,
+    /** Absent, or not visible to the user. */
+    NO_FILE
+  }
+}

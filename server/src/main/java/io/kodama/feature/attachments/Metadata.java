@@ -1,0 +1,69 @@
+package io.kodama.feature.attachments;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * What a sender says about a file in {@code Upload-Metadata}, as tus has it: names and values,
+ * separated by a blank, one pair after the other, separated by commas, the values in base64.
+ *
+ * @param values by name, as they were sent
+ */
+public record Metadata(Map<String, ByteBuffer> values) {
+
+  /** In characters of the header. */
+  public static final int MAX_LENGTH = 4096;
+
+  private static final Pattern NAME = Pattern.compile("[!-+\\--~]+");
+
+  public Metadata {
+    values = Map.copyOf(values);
+  }
+
+  /** Empty when a header is not in that form, is too long, or has a file name that is no text. */
+  public static Optional<Metadata> of(String header) {
+    Map<String, ByteBuffer> values = new HashMap<>();
+    if (header.length() > MAX_LENGTH) {
+      return Optional.empty();
+    }
+    if (header.isBlank()) {
+      return Optional.of(new Metadata(values));
+    }
+    for (String pair : header.split(",", -1)) {
+      String[] parts = pair.strip().split(" ", 2);
+      if (!NAME.matcher(parts[0]).matches()) {
+        return Optional.empty();
+      }
+      try {
+        byte[] value = Base64.getDecoder().decode(parts.length == 1 ? "" : parts[1].strip());
+        if (values.put(parts[0], ByteBuffer.wrap(value).asReadOnlyBuffer()) != null) {
+          return Optional.empty();
+        }
+      } catch (IllegalArgumentException e) {
+        return Optional.empty();
+      }
+    }
+    Metadata metadata = new Metadata(values);
+    boolean isNamed = values.containsKey("filename") || values.containsKey("name");
+    return isNamed && metadata.fileName().isEmpty() ? Optional.empty() : Optional.of(metadata);
+  }
+
+  /** As its sender has it; some clients call it {@code name}. */
+  public Optional<String> fileName() {
+    ByteBuffer name = values.getOrDefault("filename", values.get("name"));
+    if (name == null) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(StandardCharsets.UTF_8.newDecoder().decode(name.duplicate()).toString());
+    } catch (CharacterCodingException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package io.kodama.feature.attachments;
+
+import io.kodama.model.UploadId;
+import io.kodama.platform.blob.UploadParts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Iterator;
+import java.util.List;
+
+/** The parts of an upload as one file, opened one after the other. One thread. */
+final class PartsStream extends InputStream {
+
+  private final UploadParts parts;
+  private final UploadId upload;
+  private final Iterator<Long> left;
+  private InputStream current = InputStream.nullInputStream();
+
+  PartsStream(UploadParts parts, UploadId upload, List<Long> numbers) {
+    this.parts = parts;
+    this.upload = upload;
+    this.left = numbers.iterator();
+  }
+
+  @Override
+  public int read() throws IOException {
+    byte[] one = new byte[1];
+    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+  }
+
+  @Override
+  public int read(byte[] bytes, int offset, int length) throws IOException {
+    int read = current.read(bytes, offset, length);
+    while (read < 0 && left.hasNext()) {
+      current.close();
+      current = parts.read(upload, left.next());
+      read = current.read(bytes, offset, length);
+    }
+    return read;
+  }
+
+  @Override
+  public void close() throws IOException {
+    current.close();
+  }
+}

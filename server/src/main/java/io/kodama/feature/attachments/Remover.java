@@ -1,0 +1,78 @@
+package io.kodama.feature.attachments;
+
+import io.kodama.model.FileId;
+import io.kodama.platform.blob.FileVault;
+import io.kodama.platform.runtime.PeriodicTask;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Removes the bytes of files that nobody can reach any more, and files that no message took up in
+ * time. Several may run: what one removed is as good as removed to the others.
+ */
+public final class Remover implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Remover.class);
+  private static final Duration PERIOD = Duration.ofSeconds(5);
+
+  /** Longer than a message may take one up: that may wait for a worker after its ack. */
+  private static final Duration WAITING = FileStore.WAITING.multipliedBy(2);
+
+  private static final int AT_ONCE = 500;
+
+  private final FileVault vault;
+  private final FileStore store;
+  private final InstantSource clock;
+  private final Duration ttl;
+  private final PeriodicTask task = new PeriodicTask("file-remover", PERIOD, this::removeAll);
+
+  /**
+   * @param ttl how long bytes stay that nobody can reach any more, for backups
+   */
+  public Remover(FileVault vault, FileStore store, InstantSource clock, Duration ttl) {
+    this.ttl = ttl;
+    this.vault = vault;
+    this.store = store;
+    this.clock = clock;
+  }
+
+  public void start() {
+    task.startLater();
+  }
+
+  /** Everything that there is to remove now. */
+  public void removeAll() {
+    while (store.dropWaiting(clock.instant().minus(WAITING), AT_ONCE) == AT_ONCE) {
+      LOG.debug("more files wait for a message that never came");
+    }
+    List<FileId> removed = store.removed(ttl, AT_ONCE);
+    while (!removed.isEmpty()) {
+      List<FileId> gone = remove(removed);
+      store.forgetRemoved(gone);
+      removed = gone.size() == AT_ONCE ? store.removed(ttl, AT_ONCE) : List.of();
+    }
+  }
+
+  private List<FileId> remove(List<FileId> files) {
+    List<FileId> gone = new ArrayList<>(files.size());
+    for (FileId file : files) {
+      try {
+        vault.remove(file);
+        gone.add(file);
+      } catch (IOException e) {
+        task.failed(new IOException("cannot remove file " + file, e));
+      }
+    }
+    return gone;
+  }
+
+  @Override
+  public void close() {
+    task.close();
+  }
+}

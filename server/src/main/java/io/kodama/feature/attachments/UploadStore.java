@@ -1,0 +1,220 @@
+package io.kodama.feature.attachments;
+
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.model.FileId;
+import io.kodama.model.RoomId;
+import io.kodama.model.UploadId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Files that arrive in parts, over several requests and perhaps several servers. The newest request
+ * alone adds to an upload: with its turn those of all others end.
+ */
+public final class UploadStore {
+
+  /** As many as one person has at a time; with the next one the least used is forgotten. */
+  public static final int MOST = 200;
+
+  private static final Sql ADD = Sql.of("uploads", "add_upload");
+  private static final Sql EXPIRE = Sql.of("uploads", "expire_uploads");
+  private static final Sql FIND = Sql.of("uploads", "find_upload");
+  private static final Sql UNFINISHED = Sql.of("uploads", "unfinished_bytes");
+  private static final Sql TAKE_TURN = Sql.of("uploads", "take_turn");
+  private static final Sql ADD_PART = Sql.of("uploads", "add_part");
+  private static final Sql PARTS = Sql.of("uploads", "parts");
+  private static final Sql COMPLETE = Sql.of("uploads", "complete_upload");
+  private static final Sql EXPIRED = Sql.of("uploads", "expired_uploads");
+  private static final Sql REMOVE = Sql.of("uploads", "remove_upload");
+
+  private final PostgresDatabase database;
+
+  public UploadStore(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  public void add(Upload upload) {
+    database.autocommit(
+        "add upload " + upload.uploadId(),
+        connection -> {
+          try (Query statement = ADD.on(connection)) {
+            statement.set("upload_id", upload.uploadId().value());
+            statement.set("room_id", upload.room().value());
+            statement.set("user_id", upload.sender().value());
+            statement.set("length", upload.length());
+            statement.set("metadata", upload.metadata());
+            statement.set("expires_at", upload.expiresAt());
+            statement.update();
+          }
+          try (Query statement = EXPIRE.on(connection)) {
+            statement.set("user_id", upload.sender().value());
+            statement.set("most", MOST);
+            return statement.update();
+          }
+        });
+  }
+
+  /** Somebody's upload into a room that is not over; for anyone else there is none. */
+  public Optional<Upload> find(UploadId upload, RoomId room, UserId sender, Instant now) {
+    return database.autocommit(
+        "find upload " + upload,
+        connection -> {
+          try (Query statement = FIND.on(connection)) {
+            statement.set("upload_id", upload.value());
+            statement.set("room_id", room.value());
+            statement.set("user_id", sender.value());
+            statement.set("now", now);
+            return statement.one(UploadStore::read);
+          }
+        });
+  }
+
+  private static Upload read(ResultSet row) throws SQLException {
+    long file = row.getLong(8);
+    return new Upload(
+        new UploadId(row.getLong(1)),
+        new RoomId(row.getLong(2)),
+        new UserId(row.getLong(3)),
+        row.getLong(4),
+        row.getString(5),
+        row.getLong(6),
+        Rows.instant(row, 7),
+        file == 0 ? null : new FileId(file));
+  }
+
+  /** How many bytes lie there of somebody's uploads that are not complete. */
+  public long unfinishedBytes(UserId sender, Instant now) {
+    return database.autocommit(
+        "add up the uploads of user " + sender,
+        connection -> {
+          try (Query statement = UNFINISHED.on(connection)) {
+            statement.set("user_id", sender.value());
+            statement.set("now", now);
+            return statement.one(row -> row.getLong(1)).orElse(0L);
+          }
+        });
+  }
+
+  /** Ends the turns of others; gives the number of this one, with which alone parts are added. */
+  public long takeTurn(UploadId upload) {
+    return database.autocommit(
+        "take the turn of upload " + upload,
+        connection -> {
+          try (Query statement = TAKE_TURN.on(connection)) {
+            statement.set("upload_id", upload.value());
+            return statement.one(row -> row.getLong(1)).orElse(0L);
+          }
+        });
+  }
+
+  /**
+   * Adds a part to the end of what has arrived.
+   *
+   * @param from its first byte in the file
+   * @param size in bytes
+   * @return false when somebody else has the turn, or the upload is over; then nothing is changed
+   */
+  public boolean addPart(
+      UploadId upload, long turn, long part, long from, long size, Instant expiresAt) {
+    return database.autocommit(
+        "add to upload " + upload,
+        connection -> {
+          try (Query statement = ADD_PART.on(connection)) {
+            statement.set("upload_id", upload.value());
+            statement.set("turn", turn);
+            statement.set("part", part);
+            statement.set("from", from);
+            statement.set("size", size);
+            statement.set("expires_at", expiresAt);
+            return statement.update() == 1;
+          }
+        });
+  }
+
+  /** The numbers of its parts, in the order of the file. */
+  public List<Long> parts(UploadId upload) {
+    return database.autocommit(
+        "read the parts of upload " + upload,
+        connection -> {
+          try (Query statement = PARTS.on(connection)) {
+            statement.set("upload_id", upload.value());
+            return statement.all(row -> row.getLong(1));
+          }
+        });
+  }
+
+  /**
+   * Says what became of it.
+   *
+   * @return false when it is over, or became another file already
+   */
+  public boolean complete(UploadId upload, FileId file, Instant expiresAt) {
+    return database.autocommit(
+        "complete upload " + upload,
+        connection -> {
+          try (Query statement = COMPLETE.on(connection)) {
+            statement.set("upload_id", upload.value());
+            statement.set("file_id", file.value());
+            statement.set("expires_at", expiresAt);
+            return statement.update() == 1;
+          }
+        });
+  }
+
+  /** Those that are over, and whose parts are still to be removed. */
+  public List<UploadId> expired(Instant now, int limit) {
+    return database.autocommit(
+        "look for uploads that are over",
+        connection -> {
+          try (Query statement = EXPIRED.on(connection)) {
+            statement.set("now", now);
+            statement.set("limit", limit);
+            return statement.all(row -> new UploadId(row.getLong(1)));
+          }
+        });
+  }
+
+  /** Forgets one whose parts are removed. */
+  public void remove(UploadId upload) {
+    database.autocommit(
+        "remove upload " + upload,
+        connection -> {
+          try (Query statement = REMOVE.on(connection)) {
+            statement.set("upload_id", upload.value());
+            return statement.update();
+          }
+        });
+  }
+
+  /**
+   * A file on its way.
+   *
+   * @param length how many bytes it has
+   * @param metadata what its sender says about it, as the sender wrote it
+   * @param received how many bytes have arrived, from its beginning
+   * @param expiresAt when it is forgotten, unless more arrives
+   * @param file what became of it; null until it is complete
+   */
+  public record Upload(
+      UploadId uploadId,
+      RoomId room,
+      UserId sender,
+      long length,
+      String metadata,
+      long received,
+      Instant expiresAt,
+      @Nullable FileId file) {
+
+    public boolean isWhole() {
+      return received == length;
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package io.kodama.feature.compliance;
+
+import io.kodama.feature.compliance.RetentionStore.Overdue;
+import io.kodama.model.RoomId;
+import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.telemetry.Metrics;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+
+/**
+ * Has messages deleted whose time is over. Rooms take turns, so that one with a million of them
+ * holds up no other, and between two steps the disk belongs to those who write. A virtual thread of
+ * its own.
+ */
+public final class Expiry implements AutoCloseable {
+
+  private static final Duration PERIOD = Duration.ofMinutes(1);
+
+  /** Looking through all rooms takes this part of the time at most. */
+  private static final int SHARE = 100;
+
+  private static final int ROOMS = 1_000;
+
+  private final RetentionStore store;
+  private final IntSupplier serverDays;
+  private final InstantSource clock;
+  private final Duration breath;
+  private final PeriodicTask working = new PeriodicTask("expiry", PERIOD, this::work);
+  private final CountDownLatch closing = new CountDownLatch(1);
+  private long nextLook = System.nanoTime();
+  private volatile Instant oldest = Instant.MAX;
+
+  /**
+   * @param serverDays how long messages are kept where a room has no rule of its own; 0 is for good
+   */
+  public Expiry(
+      RetentionStore store, IntSupplier serverDays, InstantSource clock, Metrics metrics) {
+    this(store, serverDays, clock, metrics, Duration.ofMillis(20));
+  }
+
+  Expiry(
+      RetentionStore store,
+      IntSupplier serverDays,
+      InstantSource clock,
+      Metrics metrics,
+      Duration breath) {
+    this.store = store;
+    this.serverDays = serverDays;
+    this.clock = clock;
+    this.breath = breath;
+    metrics.retention(this, expiry -> expiry.behind().toMillis() / 1e3);
+  }
+
+  public void start() {
+    working.start();
+  }
+
+  /** How long ago the message should have gone that is overdue longest. Any thread. */
+  Duration behind() {
+    Instant since = oldest;
+    return since.equals(Instant.MAX) ? Duration.ZERO : Duration.between(since, clock.instant());
+  }
+
+  /** Until nothing is left to delete, or another process is at it. */
+  void work() {
+    List<Overdue> overdue = look();
+    while (!overdue.isEmpty() && expire(overdue)) {
+      overdue = look();
+    }
+  }
+
+  private List<Overdue> look() {
+    if (System.nanoTime() - nextLook < 0) {
+      return List.of();
+    }
+    long began = System.nanoTime();
+    List<Overdue> overdue = store.overdue(serverDays.getAsInt(), clock.instant(), ROOMS);
+    long ended = System.nanoTime();
+    nextLook = ended + (overdue.isEmpty() ? SHARE * (ended - began) : 0);
+    oldest = overdue.isEmpty() ? Instant.MAX : overdue.getFirst().since();
+    return overdue;
+  }
+
+  /** Whether all of it is done, and there may be more rooms. */
+  private boolean expire(List<Overdue> overdue) {
+    Queue<RoomId> waiting = new ArrayDeque<>(overdue.stream().map(Overdue::roomId).toList());
+    while (!waiting.isEmpty()) {
+      RoomId room = waiting.remove();
+      switch (store.expire(room, serverDays.getAsInt(), clock.instant())) {
+        case MORE -> waiting.add(room);
+        case DONE -> {}
+        case TAKEN -> {
+          return false;
+        }
+      }
+      if (!pause()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** False when this is closed. */
+  private boolean pause() {
+    try {
+      return !closing.await(breath.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  /** Ends after the step under way. */
+  @Override
+  public void close() {
+    closing.countDown();
+    working.close();
+  }
+}

@@ -1,0 +1,212 @@
+package io.kodama.feature.compliance;
+
+import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Legal holds: of a room, or of what a person writes. Nobody notices one. Messages under it are
+ * edited, deleted and expire as ever, but what they said before stays for administrators to export,
+ * until the last hold that concerns them is released.
+ */
+public final class HoldStore {
+
+  // Legal holds on PostgreSQL. What they keep is written by triggers, whichever statement of
+  // whichever server would lose it.
+
+  private static final Sql NAME_OF_ROOM = Sql.of("holds", "name_of_room");
+  private static final Sql NAME_OF_USER = Sql.of("holds", "name_of_user");
+  private static final Sql ADD = Sql.of("holds", "add_hold");
+  private static final Sql LIST = Sql.of("holds", "list_holds");
+  private static final Sql FIND = Sql.of("holds", "find_hold");
+  private static final Sql RELEASE = Sql.of("holds", "release_hold");
+  private static final Sql NEXT_RELEASED = Sql.of("holds", "next_released");
+  private static final Sql FORGET_SOME = Sql.of("holds", "forget_some");
+  private static final Sql FORGET_FILES = Sql.of("holds", "forget_files");
+  private static final Sql FORGET_HOLD = Sql.of("holds", "forget_hold");
+
+  /** Few enough that each transaction is over within some tens of milliseconds. */
+  private static final int MESSAGES_AT_ONCE = 2_000;
+
+  private final PostgresDatabase database;
+
+  public HoldStore(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  /** Empty where there is no such room. */
+  public Optional<Hold> hold(RoomId room, String reason, Actor by, Instant now) {
+    return database.transact(
+        "hold room " + room,
+        connection -> {
+          Optional<String> name;
+          try (Query statement = NAME_OF_ROOM.on(connection)) {
+            statement.set("room_id", room.value());
+            name = statement.one(row -> row.getString(1));
+          }
+          return name.isEmpty()
+              ? Optional.empty()
+              : Optional.of(add(connection, room, null, name.get(), reason, by, now));
+        });
+  }
+
+  /** Empty where there is no such person. */
+  public Optional<Hold> hold(UserId user, String reason, Actor by, Instant now) {
+    return database.transact(
+        "hold what user " + user + " writes",
+        connection -> {
+          Optional<String> name;
+          try (Query statement = NAME_OF_USER.on(connection)) {
+            statement.set("user_id", user.value());
+            name = statement.one(row -> row.getString(1));
+          }
+          return name.isEmpty()
+              ? Optional.empty()
+              : Optional.of(add(connection, null, user, name.get(), reason, by, now));
+        });
+  }
+
+  private static Hold add(
+      Connection connection,
+      @Nullable RoomId room,
+      @Nullable UserId user,
+      String name,
+      String reason,
+      Actor by,
+      Instant now)
+      throws SQLException {
+    Hold hold;
+    try (Query statement = ADD.on(connection)) {
+      statement.setOrNull("room_id", room == null ? null : room.value());
+      statement.setOrNull("user_id", user == null ? null : user.value());
+      statement.set("name", name);
+      statement.set("reason", reason);
+      statement.set("now", now);
+      hold = statement.one(HoldStore::hold).orElseThrow();
+    }
+    new AuditLog(connection, by, now).add(Action.HOLD_MADE, target(hold), reason);
+    return hold;
+  }
+
+  private static String target(Hold hold) {
+    return String.valueOf(hold.roomId() == null ? hold.userId() : hold.roomId());
+  }
+
+  private static Hold hold(ResultSet row) throws SQLException {
+    Long room = Rows.longOrNull(row, 2);
+    Long user = Rows.longOrNull(row, 3);
+    return new Hold(
+        row.getLong(1),
+        room == null ? null : new RoomId(room),
+        user == null ? null : new UserId(user),
+        row.getString(4),
+        row.getString(5),
+        Rows.instant(row, 6));
+  }
+
+  /** Those that stand, the newest first. */
+  public List<Hold> holds() {
+    return database.autocommit(
+        "list holds",
+        connection -> {
+          try (Query statement = LIST.on(connection)) {
+            return statement.all(HoldStore::hold);
+          }
+        });
+  }
+
+  public Optional<Hold> find(long holdId) {
+    return database.autocommit("find hold " + holdId, connection -> find(connection, holdId));
+  }
+
+  private static Optional<Hold> find(Connection connection, long holdId) throws SQLException {
+    try (Query statement = FIND.on(connection)) {
+      statement.set("hold_id", holdId);
+      return statement.one(HoldStore::hold);
+    }
+  }
+
+  /**
+   * What only this one kept is removed soon after.
+   *
+   * @return false where no such hold stands
+   */
+  public boolean release(long holdId, Actor by, Instant now) {
+    return database.transact(
+        "release hold " + holdId,
+        connection -> {
+          Optional<Hold> hold = find(connection, holdId);
+          int released;
+          try (Query statement = RELEASE.on(connection)) {
+            statement.set("hold_id", holdId);
+            statement.set("now", now);
+            released = statement.update();
+          }
+          if (hold.isEmpty() || released == 0) {
+            return false;
+          }
+          new AuditLog(connection, by, now).add(Action.HOLD_RELEASED, target(hold.get()));
+          return true;
+        });
+  }
+
+  private record Released(long holdId, @Nullable Long room, @Nullable Long user) {}
+
+  /** Removes some of what only holds kept that were released; whether there may be more to do. */
+  public static boolean sweep(Connection connection) throws SQLException {
+    Optional<Released> next;
+    try (Query statement = NEXT_RELEASED.on(connection)) {
+      next =
+          statement.one(
+              row ->
+                  new Released(row.getLong(1), Rows.longOrNull(row, 2), Rows.longOrNull(row, 3)));
+    }
+    if (next.isEmpty()) {
+      return false;
+    }
+    int messages = forget(FORGET_SOME, next.get(), connection);
+    int files = forget(FORGET_FILES, next.get(), connection);
+    if (Math.max(messages, files) < MESSAGES_AT_ONCE) {
+      try (Query statement = FORGET_HOLD.on(connection)) {
+        statement.set("hold_id", next.get().holdId());
+        statement.update();
+      }
+    }
+    return true;
+  }
+
+  private static int forget(Sql sql, Released hold, Connection connection) throws SQLException {
+    try (Query statement = sql.on(connection)) {
+      statement.setOrNull("room_id", hold.room());
+      statement.setOrNull("user_id", hold.user());
+      statement.set("limit", MESSAGES_AT_ONCE);
+      return statement.update();
+    }
+  }
+
+  /**
+   * @param roomId null for one of a person
+   * @param userId null for one of a room
+   * @param name what it was called when the hold began
+   */
+  public record Hold(
+      long holdId,
+      @Nullable RoomId roomId,
+      @Nullable UserId userId,
+      String name,
+      String reason,
+      Instant createdAt) {}
+}

@@ -1,0 +1,104 @@
+package io.kodama.feature.compliance;
+
+import static io.kodama.core.rest.Permission.USER_READ;
+import static io.kodama.core.rest.Permission.USER_WRITE;
+
+import io.kodama.core.api.RoomAccess;
+import io.kodama.core.auth.TeamRules;
+import io.kodama.core.rest.Answer;
+import io.kodama.core.rest.Call;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Fields;
+import io.kodama.core.rest.Problem;
+import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.RoomStore.Membership;
+import io.kodama.model.Role;
+import io.kodama.model.RoomId;
+import io.kodama.platform.config.TeamConfig;
+import io.kodama.platform.config.TeamConfig.RuledBy;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How long a room keeps its messages. Its members see it; administrators of the server choose, and
+ * the room's owner where they let owners.
+ */
+public final class RetentionRoutes {
+
+  private final RetentionStore store;
+  private final RoomStore rooms;
+  private final TeamRules rules;
+  private final InstantSource clock;
+
+  public RetentionRoutes(
+      RetentionStore store, RoomStore rooms, TeamRules rules, InstantSource clock) {
+    this.store = store;
+    this.rooms = rooms;
+    this.rules = rules;
+    this.clock = clock;
+  }
+
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("GET", "/rooms/:room_id/retention", USER_READ, this::read),
+        Endpoint.of("PUT", "/rooms/:room_id/retention", USER_WRITE, this::choose),
+        Endpoint.of("DELETE", "/rooms/:room_id/retention", USER_WRITE, this::follow));
+  }
+
+  public record Rule(@Nullable Long retentionDays) {}
+
+  /**
+   * @param retentionDays 0 for good
+   * @param serverRetentionDays what holds for rooms without a rule of their own
+   * @param own whether the room has one
+   * @param mayChange whether the caller may give it one
+   */
+  record Retention(int retentionDays, int serverRetentionDays, boolean own, boolean mayChange) {}
+
+  private Answer read(Call call) {
+    TeamConfig now = rules.now();
+    RoomId room = call.roomInPath();
+    boolean mayChange = mayChange(call, room, now);
+    OptionalInt own = store.ruleOf(room);
+    return Answer.ok(
+        new Retention(
+            own.orElse(now.retentionDays()), now.retentionDays(), own.isPresent(), mayChange));
+  }
+
+  private Answer choose(Call call) {
+    long days = Fields.required(call.body(Rule.class).retentionDays(), "retention_days");
+    if (days < 0 || days > RetentionStore.MAX_DAYS) {
+      throw Problem.invalid("retention_days must be 0 to " + RetentionStore.MAX_DAYS);
+    }
+    return set(call, OptionalInt.of((int) days));
+  }
+
+  private Answer follow(Call call) {
+    return set(call, OptionalInt.empty());
+  }
+
+  private Answer set(Call call, OptionalInt days) {
+    RoomId room = call.roomInPath();
+    if (!mayChange(call, room, rules.now())) {
+      throw Problem.notAllowed("how long this room keeps its messages is not yours to choose");
+    }
+    store.setRule(room, days, call.actor(), clock.instant());
+    return read(call);
+  }
+
+  /** For who may not see the room it is not there. */
+  private boolean mayChange(Call call, RoomId room, TeamConfig now) {
+    Optional<Membership> place = rooms.membership(room, call.userId());
+    if (call.person().admin()) {
+      if (place.isEmpty() && rooms.find(room).isEmpty()) {
+        throw RoomAccess.absent();
+      }
+      return true;
+    }
+    Role role = place.map(Membership::role).orElseThrow(RoomAccess::absent);
+    return role == Role.OWNER && now.roomRetention() == RuledBy.OWNERS;
+  }
+}

@@ -1,0 +1,153 @@
+package io.kodama.feature.email;
+
+import io.kodama.feature.email.LetterStore.Receiver;
+import io.kodama.feature.invitations.InviteStore.Addressee;
+import io.kodama.platform.mail.Letter;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** What letters say: one for each language. */
+enum Wording {
+  EN(
+      "d MMMM y",
+      "A new password for %s",
+      """
+      %s, somebody asked for a new password for your account %s at %s.
+
+      To choose one, open this link. It works once, within a day:
+
+      %s
+
+      If that was not you, do nothing. Your password stays as it is.
+      """,
+      "%s invites you to %s",
+      """
+      %s invites you to %s.
+
+      Open this link and choose a name and a password:
+
+      %s
+
+      The link works once, until %s.
+      """,
+      "Your account at %s",
+      """
+      Somebody wants to join %s with this address.
+
+      If that was you, open this link and choose a name and a password. It works once, within a day:
+
+      %s
+
+      If not, do nothing.
+      """),
+  JA(
+      "y年M月d日",
+      "%sの新しいパスワード",
+      """
+      %sさん
+
+      アカウント %s（%s）の新しいパスワードの設定が申し込まれました。
+
+      次のリンクを開いて、新しいパスワードを決めてください。リンクは1日以内に1回だけ使えます。
+
+      %s
+
+      お心当たりがなければ、何もする必要はありません。パスワードは変わりません。
+      """,
+      "%sさんから%sへの招待",
+      """
+      %sさんから%sへの招待です。
+
+      次のリンクを開いて、名前とパスワードを決めてください。
+
+      %s
+
+      リンクは%sまで、1回だけ使えます。
+      """,
+      "%sのアカウント作成",
+      """
+      このメールアドレスで%sへの登録が申し込まれました。
+
+      次のリンクを開いて、名前とパスワードを決めてください。リンクは1日以内に1回だけ使えます。
+
+      %s
+
+      お心当たりがなければ、何もする必要はありません。
+      """);
+
+  /**
+   * Punctuation that lets an email client turn a name into a link. {@code =?} starts an encoded
+   * word (RFC 2047), which the client would decode to arbitrary text in a header.
+   */
+  private static final Pattern LINKING = Pattern.compile("(?<=\\S)[.:/@\\\\。．｡](?=\\S)|(?<==)\\?");
+
+  /** Shows nothing, and ends what could be an address. */
+  private static final String JOINT = "\u200C";
+
+  private final DateTimeFormatter day;
+  private final String resetSubject;
+  private final String reset;
+  private final String inviteSubject;
+  private final String invite;
+  private final String joinSubject;
+  private final String join;
+
+  Wording(
+      String datePattern,
+      String resetSubject,
+      String reset,
+      String inviteSubject,
+      String invite,
+      String joinSubject,
+      String join) {
+    // A minimal Java runtime has locale data for US English only.
+    this.day = DateTimeFormatter.ofPattern(datePattern, Locale.US);
+    this.resetSubject = resetSubject;
+    this.reset = reset;
+    this.inviteSubject = inviteSubject;
+    this.invite = invite;
+    this.joinSubject = joinSubject;
+    this.join = join;
+  }
+
+  static Wording of(String language) {
+    return language.equals("ja") ? JA : EN;
+  }
+
+  /**
+   * @param team its name
+   */
+  Letter reset(Receiver to, String team, String url) {
+    String sender = plain(team);
+    return new Letter(
+        to.address(),
+        sender,
+        resetSubject.formatted(sender),
+        reset.formatted(plain(to.displayName()), plain(to.username()), sender, url));
+  }
+
+  Letter invite(Addressee to, String team, String url) {
+    String sender = plain(team);
+    if (to.invitedBy() == null) {
+      return new Letter(
+          to.email(), sender, joinSubject.formatted(sender), join.formatted(sender, url));
+    }
+    String by = plain(to.invitedBy());
+    return new Letter(
+        to.email(),
+        sender,
+        inviteSubject.formatted(by, sender),
+        invite.formatted(by, sender, url, day(to.expiresAt())));
+  }
+
+  private String day(Instant time) {
+    return day.format(time.atZone(ZoneId.systemDefault()));
+  }
+
+  private static String plain(String name) {
+    return LINKING.matcher(name).replaceAll(JOINT + "$0" + JOINT);
+  }
+}

@@ -1,0 +1,126 @@
+package io.kodama.feature.emoji;
+
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.model.EmojiName;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.nio.ByteBuffer;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The server's own emoji with their pictures. Each call is one transaction. */
+public final class EmojiStore {
+
+  // The server's own emoji on PostgreSQL, so that every backup has them.
+
+  /** So many there can be. */
+  public static final int MOST = 2_000;
+
+  private static final Sql LIST = Sql.of("emoji", "list_emoji");
+  private static final Sql FIND = Sql.of("emoji", "find_emoji");
+  private static final Sql COUNT = Sql.of("emoji", "count_emoji");
+  private static final Sql WRITE = Sql.of("emoji", "write_emoji");
+  private static final Sql DELETE = Sql.of("emoji", "delete_emoji");
+  private static final Sql PICTURE = Sql.of("emoji", "emoji_picture");
+
+  private final PostgresDatabase database;
+
+  public EmojiStore(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  /** By name. */
+  public List<Emoji> all() {
+    return database.autocommit(
+        "list emoji",
+        connection -> {
+          try (Query statement = LIST.on(connection)) {
+            return statement.all(EmojiStore::emoji);
+          }
+        });
+  }
+
+  private static Emoji emoji(ResultSet row) throws SQLException {
+    return new Emoji(new EmojiName(row.getString(1)), row.getString(2), new UserId(row.getLong(3)));
+  }
+
+  public Optional<Emoji> find(EmojiName name) {
+    return database.autocommit("find an emoji", connection -> find(connection, name));
+  }
+
+  private static Optional<Emoji> find(Connection connection, EmojiName name) throws SQLException {
+    try (Query statement = FIND.on(connection)) {
+      statement.set("name", name.text());
+      return statement.one(EmojiStore::emoji);
+    }
+  }
+
+  /**
+   * Adds one, or gives it another picture; false when there are {@link #MOST} already. Where
+   * several are added at the same moment there may be a few more.
+   */
+  public boolean put(Emoji emoji, Picture picture, Instant now) {
+    return database.transact(
+        "add an emoji",
+        connection -> {
+          if (find(connection, emoji.name()).isEmpty() && count(connection) >= MOST) {
+            return false;
+          }
+          try (Query statement = WRITE.on(connection)) {
+            statement.set("name", emoji.name().text());
+            statement.set("picture_id", emoji.pictureId());
+            statement.set("content_type", picture.contentType());
+            statement.set("picture", picture.bytes());
+            statement.set("user_id", emoji.addedBy().value());
+            statement.set("now", now);
+            statement.update();
+          }
+          return true;
+        });
+  }
+
+  private static long count(Connection connection) throws SQLException {
+    try (Query statement = COUNT.on(connection)) {
+      return statement.one(row -> row.getLong(1)).orElse(0L);
+    }
+  }
+
+  /** One that is not there is as good as removed. */
+  public void remove(EmojiName name) {
+    database.autocommit(
+        "remove an emoji",
+        connection -> {
+          try (Query statement = DELETE.on(connection)) {
+            statement.set("name", name.text());
+            return statement.update();
+          }
+        });
+  }
+
+  public Optional<Picture> picture(String pictureId) {
+    return database.autocommit(
+        "read the picture of an emoji",
+        connection -> {
+          try (Query statement = PICTURE.on(connection)) {
+            statement.set("picture_id", pictureId);
+            return statement.one(
+                row ->
+                    new Picture(
+                        ByteBuffer.wrap(row.getBytes(1)).asReadOnlyBuffer(), row.getString(2)));
+          }
+        });
+  }
+
+  /**
+   * @param pictureId in the picture's address
+   * @param addedBy who may be gone
+   */
+  public record Emoji(EmojiName name, String pictureId, UserId addedBy) {}
+
+  public record Picture(ByteBuffer bytes, String contentType) {}
+}

@@ -1,0 +1,99 @@
+package io.kodama.feature.importexport;
+
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.feature.importexport.imports.ImportStore.State;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The state of server-wide exports, shared by all API servers and kept for a week. */
+public final class ExportRunStore {
+
+  private static final Sql SAVE = Sql.of("export_runs", "save_export_run");
+  private static final Sql FIND = Sql.of("export_runs", "find_export_run");
+  private static final Sql CLAIM = Sql.of("export_runs", "claim_export_run");
+  private static final Duration KEPT = Duration.ofDays(7);
+
+  private final PostgresDatabase database;
+
+  public ExportRunStore(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  /** Inserts or replaces an export. */
+  public void save(ExportRun run) {
+    database.write(
+        "save the state of export " + run.id(),
+        SAVE,
+        statement -> {
+          statement.set("export_id", run.id());
+          statement.set("format", run.format());
+          statement.set("state", Rows.word(run.state()));
+          statement.set("claimed", run.claimed());
+          statement.set("rooms", run.rooms());
+          statement.set("all_rooms", run.allRooms());
+          statement.set("messages", run.messages());
+          statement.set("now", run.updatedAt());
+          statement.set("expired", run.updatedAt().minus(KEPT));
+        });
+  }
+
+  public Optional<ExportRun> find(long id) {
+    return database.autocommit(
+        "read the state of export " + id,
+        connection -> {
+          try (Query statement = FIND.on(connection)) {
+            statement.set("export_id", id);
+            return statement.one(
+                row ->
+                    new ExportRun(
+                        id,
+                        row.getString(1),
+                        State.valueOf(row.getString(2).toUpperCase(Locale.ROOT)),
+                        row.getBoolean(3),
+                        row.getInt(4),
+                        row.getInt(5),
+                        row.getLong(6),
+                        Rows.instant(row, 7)));
+          }
+        });
+  }
+
+  /**
+   * Atomically claims the only download of an export.
+   *
+   * @return false if the export is unknown or already claimed
+   */
+  public boolean claim(long id, Instant now) {
+    int claimed =
+        database.write(
+            "claim export " + id,
+            CLAIM,
+            statement -> {
+              statement.set("export_id", id);
+              statement.set("now", now);
+            });
+    return claimed == 1;
+  }
+
+  /**
+   * @param format the lowercase name of the export format
+   * @param claimed whether a download has started
+   * @param rooms rooms written so far
+   * @param allRooms rooms to write; 0 before the download starts
+   * @param messages messages written so far
+   */
+  public record ExportRun(
+      long id,
+      String format,
+      State state,
+      boolean claimed,
+      int rooms,
+      int allRooms,
+      long messages,
+      Instant updatedAt) {}
+}

@@ -1,0 +1,256 @@
+package io.kodama.feature.importexport.exports;
+
+import io.kodama.core.store.RoomStore.Member;
+import io.kodama.feature.emoji.EmojiStore.Emoji;
+import io.kodama.feature.importexport.exports.ExportStore.Account;
+import io.kodama.feature.importexport.exports.Omissions.Reason;
+import io.kodama.model.Attachment;
+import io.kodama.model.Mention;
+import io.kodama.model.Message;
+import io.kodama.model.Role;
+import io.kodama.model.Room;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import io.kodama.platform.runtime.ScratchFile;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.StreamSupport;
+
+/**
+ * Mattermost's bulk format: what is referred to comes before. A name that cannot be one there
+ * stands beside one that can.
+ */
+final class MattermostFormat implements Format {
+
+  /** The directory of attachments. Mattermost puts it in front of every path in the manifest. */
+  static final String DATA = "data/";
+
+  private static final String TEAM = "kodama";
+  private static final int LONGEST_NAME = 64;
+
+  /** In code points. */
+  private static final int LONGEST_POST = 16_383;
+
+  private final Parcel parcel;
+  private final People people;
+  private final String team;
+  private final Omissions omissions;
+  private final List<Map<String, Object>> channels = new ArrayList<>();
+  private final Map<UserId, Map<String, Role>> channelsOf = new HashMap<>();
+  private final Set<String> emails = new HashSet<>();
+
+  /** Posts wait here until all their authors are known. */
+  private final FileChannel scratch = ScratchFile.open();
+
+  private final Lines posts = new Lines(Channels.newOutputStream(scratch));
+  private Map<String, Object> place = Map.of();
+
+  MattermostFormat(Parcel parcel, People people, String team, Omissions omissions)
+      throws IOException {
+    this.parcel = parcel;
+    this.people = people;
+    this.team = team;
+    this.omissions = omissions;
+  }
+
+  @Override
+  public boolean isNested() {
+    return true;
+  }
+
+  private String username(UserId user) {
+    return MattermostNames.username(people.of(user));
+  }
+
+  @Override
+  public void room(Room room, List<Member> members) throws IOException {
+    if (room.type() == RoomType.DIRECT && members.size() == 2) {
+      place =
+          Map.of("channel_members", members.stream().map(one -> username(one.userId())).toList());
+      posts.add("direct_channel", Map.of("members", place.get("channel_members")));
+      return;
+    }
+    String name = "room-" + Long.toString(room.roomId().value(), 36);
+    place = Map.of("team", TEAM, "channel", name);
+    String shown =
+        room.name() == null
+            ? String.join(", ", members.stream().limit(5).map(Member::displayName).toList())
+            : room.name();
+    Map<String, Object> line = new LinkedHashMap<>();
+    line.put("team", TEAM);
+    line.put("name", name);
+    line.put("display_name", cut(shown.isBlank() ? name : shown, LONGEST_NAME));
+    line.put("type", room.type() == RoomType.CHANNEL ? "O" : "P");
+    if (room.archived()) {
+      line.put("deleted_at", room.createdAt().toEpochMilli());
+    }
+    channels.add(line);
+    for (Member member : members) {
+      channelsOf
+          .computeIfAbsent(member.userId(), any -> new LinkedHashMap<>())
+          .put(name, member.role());
+    }
+  }
+
+  private static String cut(String text, int longest) {
+    return text.codePointCount(0, text.length()) <= longest
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, longest));
+  }
+
+  @Override
+  public void message(Told told) throws IOException {
+    Map<String, Object> post = new LinkedHashMap<>(place);
+    post.putAll(post(told));
+    Iterable<Map<String, Object>> replies =
+        () -> StreamSupport.stream(told.answers().spliterator(), false).map(this::post).iterator();
+    post.put("replies", replies);
+    posts.add(place.containsKey("team") ? "post" : "direct_post", post);
+  }
+
+  private Map<String, Object> post(Told told) {
+    Message message = told.message();
+    Map<String, Object> post = new LinkedHashMap<>();
+    post.put("user", username(message.userId()));
+    post.put("message", message.messageType().equals(Message.FILE_TYPE) ? "" : text(message));
+    post.put("create_at", message.timestamp().toEpochMilli());
+    post.put("edit_at", KodamaFormat.millis(message.revision().editedAt()));
+    post.put("is_pinned", message.revision().pinnedAt() != null);
+    post.put("reactions", reactions(told));
+    List<Map<String, Object>> files = new ArrayList<>();
+    try {
+      for (Attachment file : message.files()) {
+        parcel.file(file).ifPresent(path -> files.add(Map.of("path", relative(path))));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    post.put("attachments", files);
+    return post;
+  }
+
+  private static String relative(String path) {
+    return path.substring(DATA.length());
+  }
+
+  /** Returns the text with each mention spelled as the user's name in Mattermost. */
+  private String text(Message message) {
+    String content = message.content();
+    int[] points = content.codePoints().toArray();
+    StringBuilder text = new StringBuilder();
+    int from = 0;
+    for (Mention mention : message.mentions()) {
+      UserId user = mention.userId();
+      if (user != null && mention.from() >= from && mention.to() <= points.length) {
+        text.append(new String(points, from, mention.from() - from));
+        text.append('@').append(username(user));
+        from = mention.to();
+      }
+    }
+    String whole = text.append(new String(points, from, points.length - from)).toString();
+    String kept = cut(whole, LONGEST_POST);
+    if (kept.length() < whole.length()) {
+      omissions.add(Reason.TRUNCATED, "message " + message.seq() + " in room " + message.roomId());
+    }
+    return kept;
+  }
+
+  private List<Map<String, Object>> reactions(Told told) {
+    long time = told.message().timestamp().toEpochMilli();
+    List<Map<String, Object>> reactions = new ArrayList<>();
+    for (Map.Entry<String, List<UserId>> reaction : told.reactions().entrySet()) {
+      String name = MattermostNames.reaction(reaction.getKey()).orElse(null);
+      for (UserId user : reaction.getValue()) {
+        if (name == null) {
+          omissions.add(Reason.REACTION, reaction.getKey());
+        } else {
+          reactions.add(Map.of("user", username(user), "emoji_name", name, "create_at", time));
+        }
+      }
+    }
+    return reactions;
+  }
+
+  @Override
+  public void emoji(Emoji emoji) throws IOException {
+    String name = emoji.name().text();
+    if (!MattermostNames.isCustomEmoji(name)) {
+      omissions.add(Reason.EMOJI, name);
+      return;
+    }
+    Optional<String> path = parcel.emoji(emoji);
+    if (path.isPresent()) {
+      posts.add("emoji", Map.of("name", name, "image", relative(path.get())));
+    }
+  }
+
+  @Override
+  public void finish() throws IOException {
+    OutputStream manifest = parcel.begin("import.jsonl");
+    Lines head = new Lines(manifest);
+    head.add("version", 1);
+    head.add("team", Map.of("name", TEAM, "display_name", cut(team, LONGEST_NAME), "type", "I"));
+    for (Map<String, Object> channel : channels) {
+      head.add("channel", channel);
+    }
+    for (Account account : people.all()) {
+      head.add("user", user(account));
+    }
+    head.flush();
+    posts.flush();
+    Channels.newInputStream(scratch.position(0)).transferTo(manifest);
+  }
+
+  @Override
+  public void close() throws IOException {
+    scratch.close();
+  }
+
+  private Map<String, Object> user(Account account) {
+    String username = username(account.userId());
+    if (!account.username().isEmpty() && !account.username().equalsIgnoreCase(username)) {
+      omissions.add(Reason.USERNAME, account.username() + " is now " + username);
+    }
+    List<Map<String, String>> memberships = new ArrayList<>();
+    channelsOf
+        .getOrDefault(account.userId(), Map.of())
+        .forEach(
+            (name, role) -> {
+              String roles = role == Role.MEMBER ? "channel_user" : "channel_user channel_admin";
+              memberships.add(Map.of("name", name, "roles", roles));
+            });
+    Map<String, Object> user = new LinkedHashMap<>();
+    user.put("username", username);
+    user.put("email", email(account, username));
+    user.put("nickname", account.displayName());
+    user.put("first_name", "");
+    user.put("last_name", "");
+    user.put("roles", "system_user");
+    user.put("teams", List.of(Map.of("name", TEAM, "roles", "team_user", "channels", memberships)));
+    if (!account.active()) {
+      user.put("delete_at", 1);
+    }
+    return user;
+  }
+
+  /** Mattermost requires a valid, unique address for every user. */
+  private String email(Account account, String username) {
+    Optional<String> own =
+        Optional.ofNullable(account.email()).flatMap(MattermostNames::email).filter(emails::add);
+    if (own.isEmpty() && account.email() != null) {
+      omissions.add(Reason.EMAIL, username);
+    }
+    return own.orElse("user-" + Long.toString(account.userId().value(), 36) + "@kodama.invalid");
+  }
+}

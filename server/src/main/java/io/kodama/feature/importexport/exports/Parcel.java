@@ -1,0 +1,146 @@
+package io.kodama.feature.importexport.exports;
+
+import io.kodama.feature.emoji.EmojiStore;
+import io.kodama.feature.emoji.EmojiStore.Emoji;
+import io.kodama.feature.emoji.EmojiStore.Picture;
+import io.kodama.model.Attachment;
+import io.kodama.platform.blob.FileVault;
+import io.kodama.platform.blob.Source;
+import io.kodama.platform.media.FileName;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The zip file of an export. Attachments and images are written last, because Mattermost takes the
+ * first {@code .jsonl} entry for the manifest. Not thread-safe.
+ */
+final class Parcel implements AutoCloseable {
+
+  /** Lists what the export omits. Only present if it omits something. */
+  static final String REPORT = "omitted.txt";
+
+  /** Opens the content of an entry. Returns empty if the content no longer exists. */
+  interface Content {
+    Optional<InputStream> open() throws IOException;
+  }
+
+  private final Zip zip;
+  private final @Nullable FileVault vault;
+  private final EmojiStore emoji;
+  private final String folder;
+  private final Omissions omissions;
+  private final Map<String, Content> pending = new LinkedHashMap<>();
+
+  /**
+   * @param vault null if the server stores no files
+   * @param folder the directory for attachments and images, ending in a slash
+   */
+  Parcel(
+      OutputStream out,
+      @Nullable FileVault vault,
+      EmojiStore emoji,
+      String folder,
+      Omissions omissions) {
+    this.zip = new Zip(new BufferedOutputStream(out));
+    this.vault = vault;
+    this.emoji = emoji;
+    this.folder = folder;
+    this.omissions = omissions;
+  }
+
+  /** Starts an entry. The stream is valid until the next entry starts, and must not be closed. */
+  OutputStream begin(String name) throws IOException {
+    zip.putNextEntry(new ZipEntry(name));
+    return zip;
+  }
+
+  void add(String name, String text) throws IOException {
+    begin(name).write(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Schedules an entry below the directory for attachments, and returns its path in the zip. */
+  String later(String name, Content content) {
+    pending.put(folder + name, content);
+    return folder + name;
+  }
+
+  /** Schedules the image of a custom emoji. Returns its path, or empty if it was removed. */
+  Optional<String> emoji(Emoji one) {
+    return emoji
+        .picture(one.pictureId())
+        .map(picture -> picture.contentType().replaceFirst(".*/", ""))
+        .map(
+            type ->
+                later(
+                    "emoji/" + one.name() + "." + type,
+                    () -> emoji.picture(one.pictureId()).map(Parcel::stream)));
+  }
+
+  private static InputStream stream(Picture picture) {
+    byte[] bytes = new byte[picture.bytes().remaining()];
+    picture.bytes().duplicate().get(bytes);
+    return new ByteArrayInputStream(bytes);
+  }
+
+  /** Schedules an attachment. Returns its path, or empty if its content is missing. */
+  Optional<String> file(Attachment file) throws IOException {
+    String name = file.fileId() + "/" + FileName.forArchive(file.name());
+    Optional<Source> source = vault == null ? Optional.empty() : vault.find(file.fileId());
+    if (source.isEmpty()) {
+      omissions.add(Omissions.Reason.FILE_MISSING, name);
+      return Optional.empty();
+    }
+    return Optional.of(later(name, () -> open(file)));
+  }
+
+  private Optional<InputStream> open(Attachment file) throws IOException {
+    Optional<Source> source = vault == null ? Optional.empty() : vault.find(file.fileId());
+    return source.isEmpty()
+        ? Optional.empty()
+        : Optional.of(source.get().read(0, source.get().size()));
+  }
+
+  /** Writes the scheduled entries and the directory of the zip, then closes the stream. */
+  void finish() throws IOException {
+    for (Map.Entry<String, Content> entry : pending.entrySet()) {
+      try (InputStream bytes = entry.getValue().open().orElse(null)) {
+        if (bytes == null) {
+          omissions.add(Omissions.Reason.FILE_MISSING, entry.getKey());
+        } else {
+          bytes.transferTo(begin(entry.getKey()));
+        }
+      }
+    }
+    if (!omissions.lines().isEmpty()) {
+      add(REPORT, String.join("\n", omissions.lines()) + "\n");
+    }
+    zip.close();
+  }
+
+  /** Without {@link #finish} the zip has no directory, so a failed export never looks complete. */
+  @Override
+  public void close() {
+    zip.release();
+  }
+
+  private static final class Zip extends ZipOutputStream {
+
+    Zip(OutputStream out) {
+      super(out, StandardCharsets.UTF_8);
+    }
+
+    void release() {
+      def.end();
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package io.kodama.feature.importexport.imports;
+
+import io.kodama.model.Normalization;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.text.Normalizer;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+
+/**
+ * The files of a zip by their names, whoever packed it: Windows in Japan writes CP932 and
+ * backslashes and says neither, a Mac takes letters apart and adds files of its own, and many pack
+ * the folder around. One thread.
+ */
+public final class Archive implements AutoCloseable {
+
+  private static final Charset CP932 = Charset.forName("windows-31j");
+  private static final Set<String> LITTER = Set.of(".DS_Store", "Thumbs.db", "desktop.ini");
+
+  /** Directories in which exports keep attachments, each in a directory of its own. */
+  private static final Pattern ATTACHED = Pattern.compile("(?:^|/)(?:data|__uploads)/[^/]++/");
+
+  private final ZipFile zip;
+  private final Map<String, ZipArchiveEntry> files;
+  private final Set<String> names = new LinkedHashSet<>();
+
+  private Archive(ZipFile zip, Map<String, ZipArchiveEntry> files) {
+    this.zip = zip;
+    this.files = files;
+    files.keySet().stream().filter(name -> !isLitter(name)).forEach(names::add);
+  }
+
+  /**
+   * @param isFirst whether a file of this name lies where everything else begins
+   */
+  public static Archive open(Path file, Predicate<String> isFirst) throws IOException {
+    ZipFile zip = BoundedZip.open(file, new MemoryBudget("zip entries"));
+    return new Archive(zip, below(isFirst, named(Collections.list(zip.getEntries()))));
+  }
+
+  /** Returns whether an operating system added this file. An attachment can have the same name. */
+  private static boolean isLitter(String path) {
+    String name = path.substring(path.lastIndexOf('/') + 1);
+    return LITTER.contains(name) || name.startsWith("._") || ("/" + path).contains("/__MACOSX/");
+  }
+
+  private static Map<String, ZipArchiveEntry> named(List<ZipArchiveEntry> entries) {
+    boolean isUtf8 =
+        entries.stream().allMatch(entry -> saysUtf8(entry) || isUtf8(entry.getRawName()));
+    Map<String, ZipArchiveEntry> files = new LinkedHashMap<>();
+    for (ZipArchiveEntry entry : entries) {
+      Charset charset = isUtf8 || saysUtf8(entry) ? StandardCharsets.UTF_8 : CP932;
+      String name = normal(new String(entry.getRawName(), charset).replace('\\', '/'));
+      if (!name.endsWith("/")) {
+        files.putIfAbsent(name, entry);
+      }
+    }
+    return files;
+  }
+
+  private static boolean saysUtf8(ZipArchiveEntry entry) {
+    return entry.getGeneralPurposeBit().usesUTF8ForNames();
+  }
+
+  private static boolean isUtf8(byte[] name) {
+    try {
+      StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(name));
+      return true;
+    } catch (CharacterCodingException e) {
+      return false;
+    }
+  }
+
+  private static Map<String, ZipArchiveEntry> below(
+      Predicate<String> isFirst, Map<String, ZipArchiveEntry> files) {
+    String folder =
+        files.keySet().stream()
+            .filter(
+                file -> !isLitter(file) && !(Bundle.isLines(file) && ATTACHED.matcher(file).find()))
+            .filter(file -> isFirst.test(file.substring(file.lastIndexOf('/') + 1)))
+            .map(file -> file.substring(0, file.lastIndexOf('/') + 1))
+            .min(Comparator.comparingLong(path -> path.chars().filter(c -> c == '/').count()))
+            .orElse("");
+    Map<String, ZipArchiveEntry> below = new LinkedHashMap<>();
+    files.forEach(
+        (name, entry) -> {
+          if (name.startsWith(folder)) {
+            below.put(name.substring(folder.length()), entry);
+          }
+        });
+    return below;
+  }
+
+  /** The one form of a name, for those that come from elsewhere. */
+  public static String normal(String name) {
+    return Normalization.of(name, Normalizer.Form.NFC);
+  }
+
+  public Set<String> names() {
+    return Collections.unmodifiableSet(names);
+  }
+
+  public boolean has(String name) {
+    return files.containsKey(name);
+  }
+
+  public InputStream open(String name) throws IOException {
+    ZipArchiveEntry entry = files.get(name);
+    if (entry == null) {
+      throw new FileNotFoundException(name);
+    }
+    return BoundedZip.read(zip, entry);
+  }
+
+  @Override
+  public void close() throws IOException {
+    zip.close();
+  }
+}

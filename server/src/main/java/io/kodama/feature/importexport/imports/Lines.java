@@ -1,0 +1,73 @@
+package io.kodama.feature.importexport.imports;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.Charset;
+import org.jspecify.annotations.Nullable;
+
+/** Reads lines that end in LF, CRLF or CR, without the byte order mark. Not thread-safe. */
+public final class Lines implements AutoCloseable {
+
+  private static final char MARK = '\uFEFF';
+
+  private final BufferedReader text;
+  private final int longest;
+  private long number;
+  private boolean isTooLong;
+  private boolean isAfterReturn;
+
+  /**
+   * @param longest of a line, in characters; what is longer is passed over
+   */
+  public Lines(InputStream bytes, Charset charset, int longest) {
+    this.text = new BufferedReader(new InputStreamReader(bytes, charset), 1 << 16);
+    this.longest = longest;
+  }
+
+  /** The next, without its end; null after the last. */
+  public @Nullable String next() throws IOException {
+    StringBuilder line = new StringBuilder();
+    isTooLong = false;
+    int c = text.read();
+    if (c == '\n' && isAfterReturn) {
+      c = text.read();
+    }
+    if (c < 0) {
+      return null;
+    }
+    number++;
+    for (int length = 1; c >= 0 && c != '\n' && c != '\r'; c = text.read(), length++) {
+      if (line.length() < longest) {
+        line.append((char) c);
+      } else if (length <= JsonRecords.MAX_LENGTH) {
+        isTooLong = true;
+      } else {
+        throw new ImportLimitException(
+            "Line %,d is longer than %,d characters. Remove or shorten it and import again."
+                .formatted(number, JsonRecords.MAX_LENGTH));
+      }
+    }
+    isAfterReturn = c == '\r';
+    if (number == 1 && !line.isEmpty() && line.charAt(0) == MARK) {
+      line.deleteCharAt(0);
+    }
+    return line.toString();
+  }
+
+  /** Of the line that came last, from 1. */
+  public long number() {
+    return number;
+  }
+
+  /** Whether a part of the line that came last is missing. */
+  public boolean isTooLong() {
+    return isTooLong;
+  }
+
+  @Override
+  public void close() throws IOException {
+    text.close();
+  }
+}

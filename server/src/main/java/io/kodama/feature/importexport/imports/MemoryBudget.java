@@ -1,0 +1,48 @@
+package io.kodama.feature.importexport.imports;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Bounds the estimated memory for lists that an import keeps until it ends, so that an export
+ * cannot exhaust the heap of a running server. Not thread-safe.
+ */
+public final class MemoryBudget {
+
+  /** A string's header, and an entry in a collection. */
+  private static final int OVERHEAD = 64;
+
+  private final String subject;
+  private final long limit;
+  private long used;
+
+  /**
+   * Creates a budget of a quarter of the heap.
+   *
+   * @param subject what is kept, for the error message
+   */
+  public MemoryBudget(String subject) {
+    this(subject, Runtime.getRuntime().maxMemory() / 4);
+  }
+
+  MemoryBudget(String subject, long limit) {
+    this.subject = subject;
+    this.limit = limit;
+  }
+
+  /** Accounts for strings that are kept. */
+  public void keep(@Nullable String... texts) {
+    for (String text : texts) {
+      use(OVERHEAD + (text == null ? 0 : text.length()));
+    }
+  }
+
+  void use(long bytes) {
+    used += bytes;
+    if (used > limit) {
+      throw new ImportLimitException(
+          ("The export's %s need more than %,d MiB of memory. Split the export, or run the import"
+                  + " command with a larger heap (-Xmx in KODAMA_JAVA_OPTS).")
+              .formatted(subject, limit >> 20));
+    }
+  }
+}

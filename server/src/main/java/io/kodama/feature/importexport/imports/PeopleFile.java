@@ -1,0 +1,122 @@
+package io.kodama.feature.importexport.imports;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVPrinter;
+import org.apache.commons.csv.CSVRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who is who, as somebody confirms it: a list that a trial writes, with an account for whoever was
+ * found by their address, and whose last column people fill in for the rest.
+ */
+public final class PeopleFile {
+
+  private static final String ID = "id";
+  private static final String ACCOUNT = "account";
+  private static final String GUEST = "guest";
+  private static final char MARK = '\uFEFF';
+
+  /** With which a spreadsheet would begin to calculate. */
+  private static final String FORMULA = "=+-@\t\r";
+
+  private PeopleFile() {}
+
+  /**
+   * One line of the list.
+   *
+   * @param sameName accounts here that are called the same, and may be somebody else's
+   * @param account the user name of theirs; empty for a new one
+   */
+  public record Line(SourcePerson person, String sameName, String account) {}
+
+  /** The accounts that the list names, by the ids of people. */
+  static Map<String, String> read(Path file) throws IOException {
+    Map<String, String> accounts = new HashMap<>();
+    CSVFormat format = CSVFormat.DEFAULT.builder().setTrim(true).get();
+    try (Reader in = Files.newBufferedReader(file);
+        CSVParser rows = CSVParser.parse(in, format)) {
+      int id = -1;
+      int account = -1;
+      for (CSVRecord row : rows) {
+        if (id < 0) {
+          for (int column = 0; column < row.size(); column++) {
+            String heading = plain(row.get(column)).toLowerCase(Locale.ROOT);
+            id = heading.equals(ID) ? column : id;
+            account = heading.equals(ACCOUNT) ? column : account;
+          }
+          if (id < 0 || account < 0) {
+            throw new IOException(file + " has no row with the headings id and account");
+          }
+        } else if (row.size() > Math.max(id, account) && !plain(row.get(account)).isEmpty()) {
+          accounts.put(plain(row.get(id)), plain(row.get(account)));
+        }
+      }
+    }
+    return accounts;
+  }
+
+  private static String plain(String cell) {
+    String text = !cell.isEmpty() && cell.charAt(0) == MARK ? cell.substring(1) : cell;
+    return text.startsWith("'") ? text.substring(1) : text;
+  }
+
+  static void write(Path file, Collection<Line> people) throws IOException {
+    try (Writer out = Files.newBufferedWriter(file);
+        CSVPrinter rows = new CSVPrinter(out, CSVFormat.EXCEL)) {
+      out.write(MARK); // or Excel takes it for another encoding
+      boolean hasGuests = people.stream().anyMatch(PeopleFile::isGuest);
+      print(
+          rows,
+          hasGuests ? GUEST : null,
+          ACCOUNT,
+          ID,
+          "name",
+          "username",
+          "email",
+          "same name here");
+      for (Line line : people) {
+        SourcePerson person = line.person();
+        print(
+            rows,
+            hasGuests ? (isGuest(line) ? GUEST : "") : null,
+            line.account(),
+            person.id(),
+            person.name(),
+            person.username(),
+            person.email() == null ? "" : person.email(),
+            line.sameName());
+      }
+    }
+  }
+
+  private static boolean isGuest(Line line) {
+    return line.person().type() == SourcePerson.Type.GUEST;
+  }
+
+  /**
+   * @param guest null if the file has no such column; the account is always the last column
+   */
+  private static void print(
+      CSVPrinter rows, @Nullable String guest, String account, String... first) throws IOException {
+    rows.printRecord(
+        Stream.of(Stream.of(first), Stream.ofNullable(guest), Stream.of(account))
+            .flatMap(cells -> cells)
+            .map(PeopleFile::safe)
+            .toList());
+  }
+
+  private static String safe(String text) {
+    return !text.isEmpty() && FORMULA.indexOf(text.charAt(0)) >= 0 ? "'" + text : text;
+  }
+}

@@ -1,0 +1,82 @@
+package io.kodama.feature.importexport.imports;
+
+import io.kodama.core.auth.AccountRules;
+import io.kodama.core.user.ProfileStore;
+import io.kodama.feature.integrations.bots.BotStore;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A user of the source system.
+ *
+ * @param username the username in the source system; may be any text
+ * @param name the display name
+ * @param isActive whether the user can still sign in to the source system
+ * @param own null unless the source is Kodama
+ */
+public record SourcePerson(
+    String id,
+    String username,
+    String name,
+    @Nullable String email,
+    boolean isActive,
+    Type type,
+    @Nullable Own own) {
+
+  /**
+   * What only a Kodama export has.
+   *
+   * @param createdMillis 0 if unknown
+   * @param bot the rights and commands of a bot; null for users and the accounts of webhooks
+   */
+  public record Own(
+      boolean isAdmin,
+      long createdMillis,
+      ProfileStore.@Nullable Change profile,
+      @Nullable Picture picture,
+      BotStore.@Nullable Change bot) {}
+
+  /** The paths of a profile picture in the export. */
+  public record Picture(String small, String large) {}
+
+  /** The type of account. */
+  public enum Type {
+    MEMBER,
+    /** Restricted to some rooms. Kodama has no such accounts, so a guest arrives deactivated. */
+    GUEST,
+    /** A bot, an app or the account of a webhook. */
+    BOT
+  }
+
+  /** Creates a member. */
+  public SourcePerson(
+      String id, String username, String name, @Nullable String email, boolean isActive) {
+    this(id, username, name, email, isActive, Type.MEMBER, null);
+  }
+
+  /** Creates an active member. */
+  public SourcePerson(String id, String username, String name, @Nullable String email) {
+    this(id, username, name, email, true);
+  }
+
+  /** Returns this user with another type of account. */
+  public SourcePerson as(Type other) {
+    return new SourcePerson(id, username, name, email, isActive, other, own);
+  }
+
+  boolean isAdmin() {
+    return own != null && own.isAdmin() && type == Type.MEMBER && !isDeleted();
+  }
+
+  /** A Kodama export keeps nothing but the id of a deleted user. */
+  boolean isDeleted() {
+    return own != null && username.isEmpty();
+  }
+
+  /**
+   * Returns the email address if it is valid. Bots have none, so that nobody can sign in as one.
+   */
+  Optional<String> address() {
+    return Optional.ofNullable(type == Type.BOT ? null : email).flatMap(AccountRules::email);
+  }
+}

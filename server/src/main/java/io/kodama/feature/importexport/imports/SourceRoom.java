@@ -1,0 +1,79 @@
+package io.kodama.feature.importexport.imports;
+
+import io.kodama.model.EventsFrom;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A conversation of another chat.
+ *
+ * @param name null for one that is called by its people
+ * @param members ids of people; writers who are not among them are not let in
+ * @param description the topic and purpose; empty for none
+ * @param own null unless the source is Kodama
+ */
+public record SourceRoom(
+    String id,
+    Kind kind,
+    @Nullable String name,
+    List<String> members,
+    @Nullable String creator,
+    boolean archived,
+    String description,
+    Set<String> admins,
+    @Nullable Own own) {
+
+  /**
+   * What only a Kodama export has.
+   *
+   * @param createdMillis 0 if unknown
+   * @param joinedMillis by member id
+   * @param retentionDays null if the team's setting applies
+   * @param eventsFrom null for the default
+   */
+  public record Own(
+      long createdMillis,
+      Map<String, Long> joinedMillis,
+      @Nullable Integer retentionDays,
+      @Nullable EventsFrom eventsFrom) {}
+
+  /** Returns this room with room admins, who must also be members. */
+  public SourceRoom withAdmins(Set<String> ids) {
+    return new SourceRoom(id, kind, name, members, creator, archived, description, ids, own);
+  }
+
+  /** Creates a room without a description. */
+  public SourceRoom(
+      String id,
+      Kind kind,
+      @Nullable String name,
+      List<String> members,
+      @Nullable String creator,
+      boolean archived) {
+    this(id, kind, name, members, creator, archived, "", Set.of(), null);
+  }
+
+  /** Returns this room with a description: its distinct, non-blank parts, one on each line. */
+  public SourceRoom describedAs(String... parts) {
+    String text =
+        Arrays.stream(parts)
+            .map(String::strip)
+            .filter(part -> !part.isEmpty())
+            .distinct()
+            .collect(Collectors.joining("\n"));
+    return new SourceRoom(id, kind, name, members, creator, archived, text, admins, own);
+  }
+
+  /** Who may come. */
+  public enum Kind {
+    CHANNEL,
+    /** A private one, of however many people. */
+    GROUP,
+    /** Of two people, for ever. */
+    DIRECT
+  }
+}

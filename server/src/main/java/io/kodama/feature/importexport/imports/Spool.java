@@ -1,0 +1,199 @@
+package io.kodama.feature.importexport.imports;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.platform.runtime.ScratchFile;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.PriorityQueue;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Puts messages in order, room by room, however many there are: what does not fit into a little
+ * memory waits in files, each in order, which are read side by side in the end. One thread.
+ */
+final class Spool implements AutoCloseable {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final int MOST_BYTES = 32 << 20;
+  private static final Comparator<Line> ORDER =
+      Comparator.comparingInt(Line::room)
+          .thenComparingLong(Line::order)
+          .thenComparingLong(Line::told);
+
+  private final Map<String, Integer> rooms = new HashMap<>();
+  private final List<FileChannel> files = new ArrayList<>();
+  private List<Line> lines = new ArrayList<>();
+  private int bytes;
+  private long told;
+
+  /**
+   * @param message is read once, before the next line of the same run
+   */
+  private record Line(int room, long order, long told, Supplier<String> message) {
+
+    SourceMessage read() {
+      try {
+        return JSON.readValue(message.get(), SourceMessage.class);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  void add(SourceMessage message) throws IOException {
+    if (message.size() > JsonRecords.MAX_LENGTH) {
+      throw new ImportLimitException(
+          "Message %s is longer than %,d characters. Remove or shorten it and import again."
+              .formatted(message.id(), JsonRecords.MAX_LENGTH));
+    }
+    String text = JSON.writeValueAsString(message);
+    int room = rooms.computeIfAbsent(message.room(), id -> rooms.size());
+    lines.add(new Line(room, message.order(), told, () -> text));
+    told++;
+    bytes += 2 * text.length() + 64;
+    if (bytes > MOST_BYTES) {
+      lay();
+    }
+  }
+
+  long size() {
+    return told;
+  }
+
+  private void lay() throws IOException {
+    lines.sort(ORDER);
+    FileChannel file = ScratchFile.open();
+    files.add(file);
+    DataOutputStream out =
+        new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file), 1 << 16));
+    for (Line line : lines) {
+      out.writeInt(line.room());
+      out.writeLong(line.order());
+      out.writeLong(line.told());
+      byte[] message = line.message().get().getBytes(StandardCharsets.UTF_8);
+      out.writeInt(message.length);
+      out.write(message);
+    }
+    out.flush();
+    lines = new ArrayList<>();
+    bytes = 0;
+  }
+
+  /** All messages, those of a room one after the other. Once; nothing is added any more. */
+  Iterator<SourceMessage> inOrder() throws IOException {
+    lines.sort(ORDER);
+    PriorityQueue<Run> runs = new PriorityQueue<>(Comparator.comparing(Run::first, ORDER));
+    List<Run> all = new ArrayList<>();
+    all.add(new Run(lines.iterator()));
+    for (FileChannel file : files) {
+      all.add(new Run(new Laid(file)));
+    }
+    all.stream().filter(run -> run.first != null).forEach(runs::add);
+    return new Iterator<>() {
+      @Override
+      public boolean hasNext() {
+        return !runs.isEmpty();
+      }
+
+      @Override
+      public SourceMessage next() {
+        Run run = runs.remove();
+        SourceMessage message = run.first().read();
+        if (run.advance()) {
+          runs.add(run);
+        }
+        return message;
+      }
+    };
+  }
+
+  /** Lines in order, the first of them at hand. */
+  private static final class Run {
+
+    private final Iterator<Line> rest;
+    private @Nullable Line first;
+
+    Run(Iterator<Line> lines) {
+      rest = lines;
+      advance();
+    }
+
+    Line first() {
+      if (first == null) {
+        throw new NoSuchElementException();
+      }
+      return first;
+    }
+
+    boolean advance() {
+      first = rest.hasNext() ? rest.next() : null;
+      return first != null;
+    }
+  }
+
+  /** The lines of one file. Only their keys are read ahead, however long the messages are. */
+  private static final class Laid implements Iterator<Line> {
+
+    private final DataInputStream in;
+    private long bytesLeft;
+
+    Laid(FileChannel file) throws IOException {
+      bytesLeft = file.size();
+      in =
+          new DataInputStream(
+              new BufferedInputStream(Channels.newInputStream(file.position(0)), 1 << 16));
+    }
+
+    @Override
+    public boolean hasNext() {
+      return bytesLeft > 0;
+    }
+
+    @Override
+    public Line next() {
+      if (!hasNext()) {
+        throw new NoSuchElementException();
+      }
+      try {
+        return new Line(in.readInt(), in.readLong(), in.readLong(), this::message);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    private String message() {
+      try {
+        byte[] message = in.readNBytes(in.readInt());
+        bytesLeft -= 2 * Integer.BYTES + 2 * Long.BYTES + message.length;
+        if (bytesLeft == 0) {
+          in.close();
+        }
+        return new String(message, StandardCharsets.UTF_8);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (FileChannel file : files) {
+      file.close();
+    }
+  }
+}

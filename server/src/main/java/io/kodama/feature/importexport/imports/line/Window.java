@@ -1,0 +1,84 @@
+package io.kodama.feature.importexport.imports.line;
+
+import io.kodama.feature.importexport.imports.Lines;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Lines, of which some are looked at before their turn. One thread. */
+final class Window implements AutoCloseable {
+
+  private static final int MAX_LINES_AHEAD = 2_000;
+  private static final int MAX_LENGTH_AHEAD = 1_000_000;
+
+  private final Lines lines;
+  private final Deque<String> ahead = new ArrayDeque<>();
+  private final LongConsumer tooLong;
+  private long number;
+
+  /**
+   * @param tooLong receives the number of each line whose end was cut off
+   */
+  Window(Lines lines, LongConsumer tooLong) {
+    this.lines = lines;
+    this.tooLong = tooLong;
+  }
+
+  private @Nullable String read() throws IOException {
+    String line = lines.next();
+    if (lines.isTooLong()) {
+      tooLong.accept(lines.number());
+    }
+    return line;
+  }
+
+  @Nullable String next() throws IOException {
+    number++;
+    return ahead.isEmpty() ? read() : ahead.remove();
+  }
+
+  /** Of the line that came last, from 1. */
+  long number() {
+    return number;
+  }
+
+  /** What comes after, as far as somebody goes on asking. */
+  interface Look {
+
+    /** Returns null at the end of the file, or after 2,000 lines or a million characters. */
+    @Nullable String next() throws IOException;
+  }
+
+  Look look() {
+    Iterator<String> seen = ahead.iterator();
+    return new Look() {
+      private boolean isBeyond;
+      private int count;
+      private int length;
+
+      @Override
+      public @Nullable String next() throws IOException {
+        if (count++ >= MAX_LINES_AHEAD || length > MAX_LENGTH_AHEAD) {
+          return null;
+        }
+        isBeyond = isBeyond || !seen.hasNext();
+        String line = isBeyond ? read() : seen.next();
+        if (line != null) {
+          length += line.length();
+          if (isBeyond) {
+            ahead.add(line);
+          }
+        }
+        return line;
+      }
+    };
+  }
+
+  @Override
+  public void close() throws IOException {
+    lines.close();
+  }
+}

@@ -1,0 +1,138 @@
+package io.kodama.feature.importexport.imports.mattermost;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.feature.importexport.imports.MemoryBudget;
+import io.kodama.feature.importexport.imports.Source.Sink;
+import io.kodama.feature.importexport.imports.SourceRoom;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The channels of all teams and the talks of a few. Who is in them stands with the people, so that
+ * they can be told of when everything was read. One thread.
+ */
+final class Channels {
+
+  private record Channel(
+      String team,
+      String name,
+      boolean isPublic,
+      boolean isArchived,
+      String header,
+      String purpose) {}
+
+  private final Map<String, String> teams = new HashMap<>();
+  private final Map<String, Channel> channels = new LinkedHashMap<>();
+  private final Map<String, Set<String>> members = new HashMap<>();
+  private final Map<String, Set<String>> talks = new LinkedHashMap<>();
+  private final Map<String, Set<String>> admins = new HashMap<>();
+  private final Map<String, String> headers = new HashMap<>();
+  private final MemoryBudget budget = new MemoryBudget("channels and memberships");
+
+  /** Of a channel, or of the one that a post is in. */
+  static String id(JsonNode value) {
+    String name = value.path("channel").asText(value.path("name").asText(""));
+    return id(value.path("team").asText(""), name);
+  }
+
+  private static String id(String team, String channel) {
+    return "mattermost:" + team + "/" + channel;
+  }
+
+  void addTeam(JsonNode team) {
+    String name = team.path("name").asText("");
+    String shown = team.path("display_name").asText(name);
+    budget.keep(name, shown);
+    teams.put(name, shown);
+  }
+
+  void add(JsonNode channel) {
+    String name = channel.path("name").asText("");
+    String shown = channel.path("display_name").asText("");
+    String header = channel.path("header").asText("");
+    String purpose = channel.path("purpose").asText("");
+    budget.keep(id(channel), name, shown, header, purpose);
+    channels.put(
+        id(channel),
+        new Channel(
+            channel.path("team").asText(""),
+            shown.isBlank() ? name : shown,
+            channel.path("type").asText("").equals("O"),
+            channel.path("deleted_at").asLong() > 0,
+            header,
+            purpose));
+  }
+
+  void addMember(JsonNode user) {
+    String person = MattermostSource.person(user.path("username").asText(""));
+    for (JsonNode team : user.path("teams")) {
+      for (JsonNode channel : team.path("channels")) {
+        String id = id(team.path("name").asText(""), channel.path("name").asText(""));
+        if (!members.containsKey(id)) {
+          budget.keep(id, id);
+        }
+        budget.keep(person);
+        members.computeIfAbsent(id, any -> new LinkedHashSet<>()).add(person);
+        if (MattermostSource.hasRole(channel, "channel_admin")) {
+          admins.computeIfAbsent(id, any -> new LinkedHashSet<>()).add(person);
+        }
+      }
+    }
+  }
+
+  /** The talk of some people, in whatever order they stand. */
+  String addDirect(JsonNode value) {
+    Set<String> people = new TreeSet<>();
+    for (String field : List.of("members", "channel_members", "participants")) {
+      for (JsonNode member : value.path(field)) {
+        people.add(member.path("username").asText(member.asText("")));
+      }
+    }
+    String id = "mattermost:@" + String.join("+", people);
+    if (value.hasNonNull("header")) {
+      budget.keep(id, value.path("header").asText());
+      headers.put(id, value.path("header").asText());
+    }
+    if (talks.putIfAbsent(id, people) == null) {
+      budget.keep(id);
+      people.forEach(budget::keep);
+    }
+    return id;
+  }
+
+  void tell(Sink sink) {
+    Map<String, Integer> uses = new HashMap<>();
+    channels.values().forEach(channel -> uses.merge(channel.name(), 1, Integer::sum));
+    channels.forEach(
+        (id, channel) -> {
+          String team = teams.getOrDefault(channel.team(), channel.team());
+          boolean isOnly = uses.getOrDefault(channel.name(), 1) == 1;
+          sink.room(
+              new SourceRoom(
+                      id,
+                      channel.isPublic() ? SourceRoom.Kind.CHANNEL : SourceRoom.Kind.GROUP,
+                      isOnly ? channel.name() : "%s (%s)".formatted(channel.name(), team),
+                      List.copyOf(members.getOrDefault(id, Set.of())),
+                      null,
+                      channel.isArchived())
+                  .describedAs(channel.header(), channel.purpose())
+                  .withAdmins(admins.getOrDefault(id, Set.of())));
+        });
+    talks.forEach(
+        (id, people) -> {
+          List<String> ids = new ArrayList<>();
+          people.forEach(username -> ids.add(MattermostSource.person(username)));
+          SourceRoom.Kind kind =
+              people.size() == 2 ? SourceRoom.Kind.DIRECT : SourceRoom.Kind.GROUP;
+          sink.room(
+              new SourceRoom(id, kind, null, ids, null, false)
+                  .describedAs(headers.getOrDefault(id, "")));
+        });
+  }
+}

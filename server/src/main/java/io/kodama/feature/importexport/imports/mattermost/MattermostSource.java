@@ -1,0 +1,210 @@
+package io.kodama.feature.importexport.imports.mattermost;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.feature.importexport.imports.Bundle;
+import io.kodama.feature.importexport.imports.Report.Kind;
+import io.kodama.feature.importexport.imports.Source;
+import io.kodama.feature.importexport.imports.SourceMessage;
+import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
+import io.kodama.feature.importexport.imports.SourceMessage.SourceReaction;
+import io.kodama.feature.importexport.imports.SourcePerson;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** A line for each team, channel, person and post, in whatever order. */
+public final class MattermostSource implements Source {
+
+  private static final Pattern RECORD =
+      Pattern.compile(
+          "\"type\"\\s*:\\s*\"(version|team|channel|user|bot|post|direct_channel|direct_post|emoji)\"");
+
+  /** Before kana, Han and Hangul, in which the family name comes first. */
+  private static final int FIRST_KANA = 0x3040;
+
+  private final Bundle bundle;
+  private final Channels channels = new Channels();
+
+  public MattermostSource(Bundle bundle) {
+    this.bundle = bundle;
+  }
+
+  /** Whether a line is one of such an export. */
+  public static boolean isRecord(String line) {
+    return line.stripLeading().startsWith("{") && RECORD.matcher(line).find();
+  }
+
+  static String person(String username) {
+    return "mattermost:" + username;
+  }
+
+  @Override
+  public String name() {
+    return "mattermost";
+  }
+
+  @Override
+  public void read(Sink sink) throws IOException {
+    bundle.records(sink, (record, place) -> tell(record, place, sink));
+    channels.tell(sink);
+  }
+
+  private void tell(JsonNode record, String place, Sink sink) throws IOException {
+    String type = record.path("type").asText("");
+    JsonNode value = record.path(type);
+    switch (value.isObject() || type.equals("version") ? type : "") {
+      case "version" -> {}
+      case "role", "scheme" ->
+          sink.leftOut(Kind.OTHER, LeftOut.UNSUPPORTED, place + " (" + type + ")");
+      case "team" -> channels.addTeam(value);
+      case "channel" -> channels.add(value);
+      case "direct_channel" -> channels.addDirect(value);
+      case "user" -> {
+        sink.person(user(value));
+        channels.addMember(value);
+        reportSkipped(value, sink);
+      }
+      case "bot" ->
+          sink.person(
+              person(value, value.path("display_name").asText(""), null).as(SourcePerson.Type.BOT));
+      case "emoji" ->
+          sink.emoji(file(value.path("name").asText(""), value.path("image").asText("")));
+      case "post" -> thread(Channels.id(value), value, place, sink);
+      case "direct_post" -> thread(channels.addDirect(value), value, place, sink);
+      default -> sink.leftOut(Kind.OTHER, LeftOut.UNKNOWN_TYPE, place);
+    }
+  }
+
+  /** Mattermost lists roles in one string, separated by spaces. */
+  static boolean hasRole(JsonNode holder, String role) {
+    return (" " + holder.path("roles").asText("") + " ").contains(" " + role + " ");
+  }
+
+  private static void reportSkipped(JsonNode user, Sink sink) {
+    String username = user.path("username").asText("");
+    if (hasRole(user, "system_admin")) {
+      sink.leftOut(Kind.OTHER, LeftOut.NOT_IMPORTED, "the administrator role of " + username);
+    }
+    if (!user.path("profile_image").asText("").isEmpty()) {
+      sink.leftOut(Kind.OTHER, LeftOut.NOT_IMPORTED, "the profile picture of " + username);
+    }
+  }
+
+  private static SourcePerson user(JsonNode user) {
+    String first = user.path("first_name").asText("");
+    String last = user.path("last_name").asText("");
+    boolean isEastern = (first + last).codePoints().anyMatch(sign -> sign >= FIRST_KANA);
+    String full = isEastern ? last + " " + first : first + " " + last;
+    String email = user.path("email").asText("");
+    boolean isNone = email.isEmpty() || email.endsWith(".invalid");
+    String name = full.isBlank() ? user.path("nickname").asText("") : full;
+    return person(user, name.strip(), isNone ? null : email)
+        .as(hasRole(user, "system_guest") ? SourcePerson.Type.GUEST : SourcePerson.Type.MEMBER);
+  }
+
+  private static SourcePerson person(JsonNode user, String name, @Nullable String email) {
+    String username = user.path("username").asText("");
+    return new SourcePerson(
+        person(username),
+        username,
+        name.isBlank() ? username : name,
+        email,
+        user.path("delete_at").asLong() == 0);
+  }
+
+  /** A post, and its answers behind it. */
+  private void thread(String room, JsonNode post, String place, Sink sink) throws IOException {
+    long time = post.path("create_at").asLong();
+    String root = time + "/" + post.path("user").asText("");
+    tell(room, post, time, null, place, sink);
+    int number = 1;
+    for (JsonNode reply : post.path("replies")) {
+      long order = Math.max(time, reply.path("create_at").asLong());
+      tell(room, reply, order, root, place + ", reply " + number++, sink);
+    }
+  }
+
+  private void tell(
+      String room, JsonNode post, long order, @Nullable String root, String place, Sink sink)
+      throws IOException {
+    long time = post.path("create_at").asLong();
+    String user = post.path("user").asText("");
+    String text = MattermostText.of(post);
+    List<SourceFile> files = files(post);
+    if (post.path("type").asText("").startsWith("system_")) {
+      sink.leftOut(LeftOut.SYSTEM, place);
+    } else if (post.path("delete_at").asLong() > 0) {
+      sink.leftOut(LeftOut.DELETED, place);
+    } else if (time <= 0) {
+      sink.leftOut(LeftOut.NO_TIME, place);
+    } else if (text.isBlank() && files.isEmpty()) {
+      sink.leftOut(LeftOut.EMPTY, place);
+    } else {
+      sink.message(
+          new SourceMessage(
+              room,
+              author(post, sink),
+              time,
+              order,
+              time + "/" + user,
+              root,
+              false,
+              text,
+              post.path("edit_at").asLong(),
+              post.path("is_pinned").asBoolean(),
+              reactions(post),
+              files));
+    }
+  }
+
+  /** Mattermost stores the posts of a webhook under the user who created the webhook. */
+  private static String author(JsonNode post, Sink sink) {
+    JsonNode props = post.path("props");
+    String shown = props.path("override_username").asText("").strip();
+    boolean isBotItself = shown.isEmpty() && props.path("from_bot").asBoolean();
+    if (!props.path("from_webhook").asBoolean() || isBotItself) {
+      return person(post.path("user").asText(""));
+    }
+    String name = shown.isEmpty() ? "webhook" : shown;
+    String id = person("webhook/" + name);
+    sink.person(new SourcePerson(id, name, name, null).as(SourcePerson.Type.BOT));
+    return id;
+  }
+
+  private static List<SourceReaction> reactions(JsonNode post) {
+    List<SourceReaction> reactions = new ArrayList<>();
+    for (JsonNode reaction : post.path("reactions")) {
+      reactions.add(
+          new SourceReaction(
+              reaction.path("emoji_name").asText(""), person(reaction.path("user").asText(""))));
+    }
+    return reactions;
+  }
+
+  private List<SourceFile> files(JsonNode post) {
+    List<SourceFile> files = new ArrayList<>();
+    for (JsonNode attachment : post.path("attachments")) {
+      String path = attachment.path("path").asText("");
+      files.add(file(path.substring(path.lastIndexOf('/') + 1), path));
+    }
+    return files;
+  }
+
+  private SourceFile file(String name, String path) {
+    return new SourceFile(name, bundle.find(path).orElse(null), null);
+  }
+
+  @Override
+  public Optional<InputStream> open(String path) throws IOException {
+    return Optional.of(bundle.open(path));
+  }
+
+  @Override
+  public void close() throws IOException {
+    bundle.close();
+  }
+}

@@ -1,0 +1,90 @@
+package io.kodama.feature.importexport.imports.own;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.feature.compliance.RetentionStore;
+import io.kodama.model.VisibleText;
+import io.kodama.platform.config.TeamChoices;
+import io.kodama.platform.config.TeamConfig;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads optional fields of a Kodama export. An invalid value throws {@link
+ * IllegalArgumentException}.
+ */
+final class Fields {
+
+  private Fields() {}
+
+  private static boolean isAbsent(JsonNode value) {
+    return value.isNull() || value.isMissingNode();
+  }
+
+  static @Nullable String text(JsonNode value) {
+    return isAbsent(value) ? null : value.asText();
+  }
+
+  /**
+   * @param longest in code points
+   */
+  static @Nullable String line(JsonNode value, int longest) {
+    String text = text(value);
+    if (text != null
+        && (text.codePointCount(0, text.length()) > longest
+            || text.codePoints().anyMatch(Character::isISOControl))) {
+      throw new IllegalArgumentException("not a short line");
+    }
+    return text == null || VisibleText.isBlank(text) ? null : text;
+  }
+
+  static Optional<Long> number(JsonNode value, long min, long max) {
+    if (isAbsent(value)) {
+      return Optional.empty();
+    }
+    if (!value.canConvertToLong() || value.asLong() < min || value.asLong() > max) {
+      throw new IllegalArgumentException("out of range");
+    }
+    return Optional.of(value.asLong());
+  }
+
+  static <E extends Enum<E>> Optional<E> word(JsonNode value, Class<E> type) {
+    return Optional.ofNullable(text(value))
+        .map(word -> Enum.valueOf(type, word.toUpperCase(Locale.ROOT)));
+  }
+
+  static Optional<Integer> retentionDays(JsonNode parent) {
+    return number(parent.path("retention_days"), 0, RetentionStore.MAX_DAYS).map(Math::toIntExact);
+  }
+
+  /** Applies the ranges of the settings API. */
+  static TeamChoices settings(JsonNode all) {
+    long longestWindow = Duration.ofDays(3650).toSeconds();
+    return new TeamChoices(
+        Optional.ofNullable(line(all.path("name"), 100)),
+        word(all.path("registration"), TeamConfig.Registration.class),
+        word(all.path("invites"), TeamConfig.Circle.class),
+        word(all.path("emoji"), TeamConfig.Circle.class),
+        number(all.path("edit_window_s"), 0, longestWindow).map(Duration::ofSeconds),
+        number(all.path("max_file_size"), 1, 1L << 40),
+        retentionDays(all),
+        word(all.path("room_retention"), TeamConfig.RuledBy.class),
+        all.has("email_domains")
+            ? Optional.of(domains(all.path("email_domains")))
+            : Optional.empty(),
+        number(all.path("file_quota"), 0, 1L << 50),
+        number(all.path("file_quota_per_person"), 0, 1L << 50));
+  }
+
+  private static List<String> domains(JsonNode list) {
+    List<String> domains = new ArrayList<>();
+    for (JsonNode domain : list) {
+      domains.add(
+          TeamConfig.emailDomain(domain.asText()).orElseThrow(IllegalArgumentException::new));
+    }
+    return domains;
+  }
+}

@@ -1,0 +1,116 @@
+package io.kodama.feature.importexport.imports.own;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.core.store.Profile.Status;
+import io.kodama.core.store.Profile.WorkingHours;
+import io.kodama.core.user.ProfileStore;
+import io.kodama.core.user.TokenStore.Right;
+import io.kodama.feature.importexport.imports.Bundle;
+import io.kodama.feature.importexport.imports.Report;
+import io.kodama.feature.importexport.imports.Source.LeftOut;
+import io.kodama.feature.importexport.imports.Source.Sink;
+import io.kodama.feature.importexport.imports.SourcePerson;
+import io.kodama.feature.integrations.bots.BotStore;
+import io.kodama.model.ReactionText;
+import java.time.DateTimeException;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the {@code person} lines of a Kodama export, within the limits of the API. */
+final class KodamaPeople {
+
+  private static final int MAX_COMMANDS = 50;
+
+  private KodamaPeople() {}
+
+  static SourcePerson read(JsonNode person, Bundle bundle, Sink sink) {
+    String username = person.path("username").asText("");
+    String email = person.path("email").asText("");
+    boolean isBot = person.path("bot").asBoolean();
+    ProfileStore.Change profile = null;
+    BotStore.Change bot = null;
+    try {
+      bot = isBot && person.has("rights") ? bot(person) : null;
+      profile = profile(person);
+    } catch (IllegalArgumentException | DateTimeException e) {
+      sink.leftOut(Report.Kind.OTHER, LeftOut.BROKEN, "the profile of " + username);
+    }
+    Optional<String> small = bundle.find(person.path("picture").path("small").asText(""));
+    Optional<String> large = bundle.find(person.path("picture").path("large").asText(""));
+    SourcePerson.Picture picture = null;
+    if (small.isPresent() && large.isPresent()) {
+      picture = new SourcePerson.Picture(small.get(), large.get());
+    } else if (person.has("picture")) {
+      sink.leftOut(Report.Kind.OTHER, LeftOut.FILE_GONE, "the profile picture of " + username);
+    }
+    return new SourcePerson(
+        KodamaSource.id(person.path("id")),
+        username,
+        person.path("name").asText(username),
+        email.isEmpty() ? null : email,
+        person.path("active").asBoolean(),
+        isBot ? SourcePerson.Type.BOT : SourcePerson.Type.MEMBER,
+        new SourcePerson.Own(
+            person.path("admin").asBoolean(),
+            person.path("created").asLong(),
+            profile,
+            picture,
+            bot));
+  }
+
+  private static ProfileStore.@Nullable Change profile(JsonNode person) {
+    String reading = Fields.line(person.path("reading"), 64);
+    Status status = person.hasNonNull("status") ? status(person.path("status")) : null;
+    WorkingHours hours =
+        person.hasNonNull("working_hours") ? hours(person.path("working_hours")) : null;
+    return reading == null && status == null && hours == null
+        ? null
+        : new ProfileStore.Change(null, reading, status, hours);
+  }
+
+  private static Status status(JsonNode status) {
+    String emoji = Fields.line(status.path("emoji"), ReactionText.MAX_CODE_POINTS);
+    long until = Fields.number(status.path("until"), 0, 1L << 45).orElse(0L);
+    return new Status(
+        emoji,
+        Fields.line(status.path("text"), 100),
+        until == 0 ? null : Instant.ofEpochMilli(until));
+  }
+
+  private static WorkingHours hours(JsonNode hours) {
+    Set<DayOfWeek> days = EnumSet.noneOf(DayOfWeek.class);
+    hours.path("days").forEach(day -> days.add(DayOfWeek.of(day.asInt())));
+    return new WorkingHours(
+        days,
+        LocalTime.parse(hours.path("from").asText()),
+        LocalTime.parse(hours.path("to").asText()),
+        ZoneId.of(hours.path("time_zone").asText()));
+  }
+
+  private static BotStore.Change bot(JsonNode person) {
+    Set<Right> rights = EnumSet.noneOf(Right.class);
+    person.path("rights").forEach(right -> Fields.word(right, Right.class).ifPresent(rights::add));
+    rights.retainAll(EnumSet.of(Right.READ, Right.WRITE));
+    List<BotStore.Command> commands = new ArrayList<>();
+    for (JsonNode command : person.path("commands")) {
+      String name = Fields.line(command.path("name"), 32);
+      if (name == null || commands.size() == MAX_COMMANDS) {
+        throw new IllegalArgumentException("invalid commands");
+      }
+      commands.add(
+          new BotStore.Command(
+              name,
+              Fields.line(command.path("hint"), 100),
+              Fields.line(command.path("description"), 200)));
+    }
+    return new BotStore.Change(null, null, rights, commands);
+  }
+}

@@ -1,0 +1,204 @@
+package io.kodama.feature.importexport.imports.own;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.feature.importexport.imports.Bundle;
+import io.kodama.feature.importexport.imports.ImportLimitException;
+import io.kodama.feature.importexport.imports.NamedPeople;
+import io.kodama.feature.importexport.imports.Report;
+import io.kodama.feature.importexport.imports.Source;
+import io.kodama.feature.importexport.imports.SourceMessage;
+import io.kodama.feature.importexport.imports.SourceMessage.Own;
+import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
+import io.kodama.feature.importexport.imports.SourceMessage.SourceMention;
+import io.kodama.feature.importexport.imports.SourceMessage.SourceReaction;
+import io.kodama.feature.importexport.imports.SourceRoom;
+import io.kodama.model.Button;
+import io.kodama.model.EventsFrom;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The lines that {@code ./kodama export} writes. */
+public final class KodamaSource implements Source {
+
+  private static final int VERSION = 1;
+  private static final Pattern FIRST = Pattern.compile("\\s*\\{\\s*\"type\"\\s*:\\s*\"kodama\"");
+
+  private final Bundle bundle;
+
+  public KodamaSource(Bundle bundle) {
+    this.bundle = bundle;
+  }
+
+  /** Whether a line is the first of such an export. */
+  public static boolean isFirst(String line) {
+    return FIRST.matcher(line).lookingAt();
+  }
+
+  @Override
+  public String name() {
+    return "kodama";
+  }
+
+  static String id(JsonNode id) {
+    return "kodama:" + id.asText("");
+  }
+
+  @Override
+  public void read(Sink sink) throws IOException {
+    bundle.records(sink, (record, place) -> read(record, place, sink));
+  }
+
+  private void read(JsonNode record, String place, Sink sink) throws IOException {
+    String type = record.path("type").asText("");
+    JsonNode value = record.path(type);
+    if (!value.isObject()) {
+      sink.leftOut(Report.Kind.OTHER, LeftOut.UNKNOWN_TYPE, place);
+      return;
+    }
+    switch (type) {
+      case "kodama" -> header(value, place, sink);
+      case "person" -> sink.person(KodamaPeople.read(value, bundle, sink));
+      case "room" -> sink.room(room(value, place, sink));
+      case "message" -> sink.message(message(value, place, sink));
+      case "emoji" ->
+          sink.emoji(file(value), value.hasNonNull("added_by") ? id(value.path("added_by")) : null);
+      default -> sink.leftOut(Report.Kind.OTHER, LeftOut.UNKNOWN_TYPE, place);
+    }
+  }
+
+  private static void header(JsonNode header, String place, Sink sink) {
+    if (header.path("version").asInt() > VERSION) {
+      throw new ImportLimitException(
+          "The export has format version %d, and this server reads version %d. Upgrade this server."
+              .formatted(header.path("version").asInt(), VERSION));
+    }
+    try {
+      sink.settings(Fields.settings(header.path("settings")));
+    } catch (IllegalArgumentException e) {
+      sink.leftOut(Report.Kind.OTHER, LeftOut.BROKEN, "the settings field in " + place);
+    }
+  }
+
+  private static SourceRoom room(JsonNode room, String place, Sink sink) {
+    Map<String, Long> joined = new LinkedHashMap<>();
+    Set<String> admins = new HashSet<>();
+    String owner = null;
+    for (JsonNode member : room.path("members")) {
+      String id = id(member.path("id"));
+      joined.put(id, member.path("joined").asLong());
+      switch (member.path("role").asText("")) {
+        case "owner" -> owner = id;
+        case "admin" -> admins.add(id);
+        default -> {}
+      }
+    }
+    Integer retentionDays = null;
+    EventsFrom eventsFrom = null;
+    try {
+      retentionDays = Fields.retentionDays(room).orElse(null);
+      eventsFrom = Fields.word(room.path("events_from"), EventsFrom.class).orElse(null);
+    } catch (IllegalArgumentException e) {
+      sink.leftOut(Report.Kind.OTHER, LeftOut.BROKEN, "a room setting in " + place);
+    }
+    return new SourceRoom(
+        id(room.path("id")),
+        switch (room.path("room_type").asText("")) {
+          case "channel" -> SourceRoom.Kind.CHANNEL;
+          case "direct" -> SourceRoom.Kind.DIRECT;
+          default -> SourceRoom.Kind.GROUP;
+        },
+        Fields.text(room.path("name")),
+        List.copyOf(joined.keySet()),
+        owner,
+        room.path("archived").asBoolean(),
+        "",
+        admins,
+        new SourceRoom.Own(room.path("created").asLong(), joined, retentionDays, eventsFrom));
+  }
+
+  private SourceMessage message(JsonNode message, String place, Sink sink) {
+    List<SourceReaction> reactions = new ArrayList<>();
+    for (JsonNode reaction : message.path("reactions")) {
+      for (JsonNode user : reaction.path("users")) {
+        reactions.add(new SourceReaction(reaction.path("reaction").asText(""), id(user)));
+      }
+    }
+    List<SourceFile> files = new ArrayList<>();
+    for (JsonNode file : message.path("files")) {
+      files.add(file(file));
+    }
+    String type = message.path("message_type").asText("text");
+    long seq = message.path("seq").asLong();
+    return new SourceMessage(
+        id(message.path("room")),
+        id(message.path("author")),
+        message.path("time").asLong(),
+        seq,
+        Long.toString(seq),
+        Fields.text(message.path("thread")),
+        message.path("in_room").asBoolean(),
+        NamedPeople.storable(message.path("text").asText("")),
+        message.path("edited").asLong(),
+        message.path("pinned").asBoolean(),
+        reactions,
+        files,
+        new Own(
+            type,
+            Fields.text(message.path("quote")),
+            message.path("quiet").asBoolean(),
+            message.path("pinned_at").asLong(),
+            message.has("mentions") ? mentions(message.path("mentions")) : null,
+            buttons(message.path("buttons"), place, sink)));
+  }
+
+  private static List<SourceMention> mentions(JsonNode list) {
+    List<SourceMention> mentions = new ArrayList<>();
+    for (JsonNode mention : list) {
+      String user = mention.hasNonNull("user") ? id(mention.path("user")) : null;
+      mentions.add(
+          new SourceMention(mention.path("from").asInt(), mention.path("to").asInt(), user));
+    }
+    return mentions;
+  }
+
+  private static List<Button> buttons(JsonNode list, String place, Sink sink) {
+    List<Button> buttons = new ArrayList<>();
+    for (JsonNode button : list) {
+      Button.Style style =
+          switch (button.path("style").asText("")) {
+            case "primary" -> Button.Style.PRIMARY;
+            case "danger" -> Button.Style.DANGER;
+            default -> null;
+          };
+      buttons.add(new Button(button.path("id").asText(""), button.path("label").asText(""), style));
+    }
+    if (Button.areGood(buttons)) {
+      return buttons;
+    }
+    sink.leftOut(Report.Kind.OTHER, LeftOut.BROKEN, "the buttons field in " + place);
+    return List.of();
+  }
+
+  private SourceFile file(JsonNode file) {
+    String path = file.path("path").asText("");
+    return new SourceFile(file.path("name").asText(""), bundle.find(path).orElse(null), null);
+  }
+
+  @Override
+  public Optional<InputStream> open(String path) throws IOException {
+    return Optional.of(bundle.open(path));
+  }
+
+  @Override
+  public void close() throws IOException {
+    bundle.close();
+  }
+}

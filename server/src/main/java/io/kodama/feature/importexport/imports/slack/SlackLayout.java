@@ -1,0 +1,84 @@
+package io.kodama.feature.importexport.imports.slack;
+
+import io.kodama.feature.importexport.imports.Archive;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Classifies the files of an export by name. A workspace export has its lists at the root and one
+ * folder for each conversation. An Enterprise Grid export has the shared conversations at the root
+ * and a complete workspace export under each {@code teams/NAME/}.
+ */
+final class SlackLayout {
+
+  private static final Pattern WORKSPACE_FILE = Pattern.compile("(teams/[^/]++/)([^/]++)");
+  private static final Pattern DAY_FILE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d\\.json");
+
+  /** Slack's export has no file contents; slackdump adds them in one of these two layouts. */
+  private static final Pattern UPLOAD =
+      Pattern.compile("(?:^|/)(?:__uploads/([^/]++)/|attachments/(F[A-Z0-9]++)-)");
+
+  private final Archive archive;
+  private final SortedSet<String> workspaces = new TreeSet<>(Set.of(""));
+  private final Set<String> folders = new HashSet<>();
+  private final List<String> days = new ArrayList<>();
+  private final Map<String, String> uploads = new HashMap<>();
+
+  SlackLayout(Archive archive) {
+    this.archive = archive;
+    for (String file : archive.names()) {
+      Matcher upload = UPLOAD.matcher(file);
+      Matcher inWorkspace = WORKSPACE_FILE.matcher(file);
+      int slash = file.lastIndexOf('/');
+      if (upload.find()) {
+        uploads.putIfAbsent(upload.group(upload.group(1) == null ? 2 : 1), file);
+      } else if (slash > 0 && DAY_FILE.matcher(file.substring(slash + 1)).matches()) {
+        days.add(file);
+        folders.add(folder(file));
+      } else if (inWorkspace.matches() && SlackSource.isList(inWorkspace.group(2))) {
+        workspaces.add(inWorkspace.group(1));
+      }
+    }
+  }
+
+  /** Returns the files with these names at the root and in each workspace, in that order. */
+  List<String> find(List<String> names) {
+    return workspaces.stream()
+        .flatMap(workspace -> names.stream().map(name -> workspace + name))
+        .filter(archive::has)
+        .toList();
+  }
+
+  /** Returns {@code teams/NAME/} for a path in a Grid workspace, and otherwise "". */
+  String workspaceOf(String path) {
+    String prefix = path.substring(0, path.indexOf('/', "teams/".length()) + 1);
+    return workspaces.contains(prefix) ? prefix : "";
+  }
+
+  /** Returns the files with the messages of one conversation on one day. */
+  List<String> days() {
+    return days;
+  }
+
+  static String folder(String day) {
+    return day.substring(0, day.lastIndexOf('/'));
+  }
+
+  boolean hasMessages(String folder) {
+    return folders.contains(folder);
+  }
+
+  /** Returns the path of an uploaded file that is part of the export. */
+  Optional<String> upload(String fileId) {
+    return Optional.ofNullable(uploads.get(fileId));
+  }
+}

@@ -1,0 +1,5 @@
+/** What Slack lets people take along. */
+@NullMarked
+package io.kodama.feature.importexport.imports.slack;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,35 @@
+package io.kodama.feature.integrations.bots;
+
+import io.kodama.feature.integrations.bots.BotStore.Command;
+import io.kodama.platform.db.TextRows;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commands of a bot in one column: {@code [["deploy", "[where]", "Brings it there"], …]}, with
+ * an empty text for what there is not.
+ */
+final class CommandsJson {
+
+  private CommandsJson() {}
+
+  static String write(List<Command> commands) {
+    return TextRows.write(
+        commands,
+        command ->
+            List.of(command.name(), orEmpty(command.hint()), orEmpty(command.description())));
+  }
+
+  static List<Command> read(String text) {
+    return TextRows.read(
+        text, row -> new Command(row.get(0), orNull(row.get(1)), orNull(row.get(2))));
+  }
+
+  private static String orEmpty(@Nullable String text) {
+    return text == null ? "" : text;
+  }
+
+  private static @Nullable String orNull(String text) {
+    return text.isEmpty() ? null : text;
+  }
+}

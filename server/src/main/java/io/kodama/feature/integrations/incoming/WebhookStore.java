@@ -1,0 +1,215 @@
+package io.kodama.feature.integrations.incoming;
+
+import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.TokenHash;
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.core.user.UserStore.NewUser;
+import io.kodama.feature.integrations.bots.BotStore;
+import io.kodama.feature.integrations.bots.Program;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.SearchKey;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Addresses at which programs write into a room. Any thread; blocks. */
+public final class WebhookStore {
+
+  /** Most of a room. */
+  public static final int MOST = 50;
+
+  private static final Sql INSERT = Sql.of("webhooks", "insert_webhook");
+  private static final Sql LIST = Sql.of("webhooks", "list_webhooks");
+  private static final Sql LOCK = Sql.of("webhooks", "lock_webhook");
+  private static final Sql FIND = Sql.of("webhooks", "find_webhook");
+  private static final Sql OF_WRITER = Sql.of("webhooks", "webhook_of_writer");
+  private static final Sql USE = Sql.of("webhooks", "use_webhook");
+  private static final Sql DELETE = Sql.of("webhooks", "delete_webhook");
+  private static final Sql WRITERS = Sql.of("webhooks", "writers_of_webhook");
+  private static final Sql ADD_WRITER = Sql.of("webhooks", "add_writer");
+
+  private final PostgresDatabase database;
+
+  public WebhookStore(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  /** Keeps a new one; false when its room has {@link #MOST}. */
+  public boolean add(Webhook webhook, TokenHash secret, Actor by) {
+    return database.transact(
+        "add a webhook",
+        connection -> {
+          try (Query statement = INSERT.on(connection)) {
+            statement.set("webhook_id", webhook.id());
+            statement.set("hash", secret.value());
+            statement.set("room_id", webhook.roomId().value());
+            statement.set("name", webhook.name());
+            statement.set("made_by", webhook.madeBy().value());
+            statement.set("now", webhook.createdAt());
+            Program program = webhook.program();
+            statement.set("url", program == null ? null : program.url());
+            statement.set("program_secret", program == null ? null : program.secret());
+            statement.set("most", MOST);
+            if (statement.update() == 0) {
+              return false;
+            }
+          }
+          new AuditLog(connection, by, webhook.createdAt())
+              .add(Action.WEBHOOK_MADE, webhook.roomId().toString(), webhook.name());
+          return true;
+        });
+  }
+
+  public List<Webhook> list(RoomId room) {
+    return database.autocommit(
+        "list webhooks",
+        connection -> {
+          try (Query statement = LIST.on(connection)) {
+            statement.set("room_id", room.value());
+            return statement.all(WebhookStore::webhook);
+          }
+        });
+  }
+
+  public Optional<Webhook> find(TokenHash secret) {
+    return database.autocommit(
+        "find a webhook",
+        connection -> {
+          try (Query statement = FIND.on(connection)) {
+            statement.set("hash", secret.value());
+            return statement.one(WebhookStore::webhook);
+          }
+        });
+  }
+
+  private static Webhook webhook(ResultSet row) throws SQLException {
+    return new Webhook(
+        row.getLong(1),
+        new RoomId(row.getLong(2)),
+        row.getString(3),
+        new UserId(row.getLong(4)),
+        Rows.instant(row, 5),
+        Rows.instantOrNull(row, 6),
+        BotStore.program(row, 7));
+  }
+
+  /** The one by which an account writes. */
+  public Optional<Webhook> ofWriter(UserId user) {
+    return database.autocommit(
+        "find the webhook of an account",
+        connection -> {
+          try (Query statement = OF_WRITER.on(connection)) {
+            statement.set("user_id", user.value());
+            return statement.one(WebhookStore::webhook);
+          }
+        });
+  }
+
+  /** Notes when it was used last. */
+  public void use(long id, Instant now) {
+    database.transact(
+        "note the use of a webhook",
+        connection -> {
+          try (Query statement = USE.on(connection)) {
+            statement.set("webhook_id", id);
+            statement.set("now", now);
+            return statement.update();
+          }
+        });
+  }
+
+  /** Ends one; false when the room has none like it. */
+  public boolean remove(long id, RoomId room, Actor by, Instant now) {
+    return database.transact(
+        "remove a webhook",
+        connection -> {
+          try (Query statement = DELETE.on(connection)) {
+            statement.set("webhook_id", id);
+            statement.set("room_id", room.value());
+            Optional<String> name = statement.one(row -> row.getString(1));
+            if (name.isPresent()) {
+              new AuditLog(connection, by, now)
+                  .add(Action.WEBHOOK_ENDED, room.toString(), name.get());
+            }
+            return name.isPresent();
+          }
+        });
+  }
+
+  /** The accounts in whose names it writes, by the names that programs gave themselves. */
+  public Map<String, UserId> writers(long id) {
+    return database.autocommit(
+        "list the accounts of a webhook", connection -> writers(connection, id));
+  }
+
+  private static Map<String, UserId> writers(Connection connection, long id) throws SQLException {
+    Map<String, UserId> writers = new HashMap<>();
+    try (Query statement = WRITERS.on(connection)) {
+      statement.set("webhook_id", id);
+      statement.all(row -> writers.put(row.getString(1), new UserId(row.getLong(2))));
+    }
+    return writers;
+  }
+
+  /**
+   * Creates a bot account for a webhook, unless the webhook has one with that display name.
+   *
+   * @param most the limit of accounts for this webhook
+   * @return the account with that display name; empty when the limit is reached or the webhook was
+   *     deleted
+   */
+  public Optional<UserId> addWriter(long id, NewUser account, int most) {
+    return database.transact(
+        "create an account for a webhook",
+        connection -> {
+          try (Query statement = LOCK.on(connection)) {
+            statement.set("webhook_id", id);
+            if (statement.one(_ -> true).isEmpty()) {
+              return Optional.empty();
+            }
+          }
+          Map<String, UserId> writers = writers(connection, id);
+          UserId existing = writers.get(account.displayName());
+          if (existing != null || writers.size() >= most) {
+            return Optional.ofNullable(existing);
+          }
+          try (Query statement = ADD_WRITER.on(connection)) {
+            statement.set("webhook_id", id);
+            statement.set("user_id", account.userId().value());
+            statement.set("username", account.username());
+            statement.set("username_key", Rows.key(account.username()));
+            statement.set("name", account.displayName());
+            statement.set("display_key", Rows.key(account.displayName()));
+            statement.set("search_key", SearchKey.of(account.displayName(), account.username()));
+            statement.set("now", account.now());
+            statement.update();
+          }
+          return Optional.of(account.userId());
+        });
+  }
+
+  /**
+   * @param usedAt to the hour; null for never
+   * @param program what is called when somebody presses a button; null where it gives none
+   */
+  public record Webhook(
+      long id,
+      RoomId roomId,
+      String name,
+      UserId madeBy,
+      Instant createdAt,
+      @Nullable Instant usedAt,
+      @Nullable Program program) {}
+}

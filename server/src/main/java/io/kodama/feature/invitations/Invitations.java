@@ -1,0 +1,112 @@
+package io.kodama.feature.invitations;
+
+import io.kodama.core.auth.Secrets;
+import io.kodama.core.store.Actor;
+import io.kodama.feature.invitations.InviteStore.Acceptance;
+import io.kodama.feature.invitations.InviteStore.Addressee;
+import io.kodama.feature.invitations.InviteStore.Invitation;
+import io.kodama.feature.invitations.InviteStore.Invite;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Invitations: a code that lets people make an account or join rooms. Only its hash is kept.
+ * Thread-safe; blocks.
+ */
+public final class Invitations {
+
+  private final InviteStore store;
+  private final LongSupplier ids;
+  private final InstantSource clock;
+  private final Secrets secrets = new Secrets();
+
+  public Invitations(InviteStore store, LongSupplier ids, InstantSource clock) {
+    this.store = store;
+    this.ids = ids;
+    this.clock = clock;
+  }
+
+  /**
+   * Makes one; its code is in the answer and nowhere else. Nothing when the user has {@link
+   * InviteStore#MOST}.
+   *
+   * @param rooms to which the user may add members
+   * @param uses null for any number
+   */
+  public Optional<Made> make(
+      UserId user, List<RoomId> rooms, @Nullable Integer uses, Duration lifetime, Actor by) {
+    Instant now = clock.instant();
+    Invite invite =
+        new Invite(ids.getAsLong(), user, rooms, uses, now, now.plus(lifetime), null, null);
+    String code = secrets.newCode();
+    return store.add(invite, Secrets.hash(code), by)
+        ? Optional.of(new Made(invite, code))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns a single-use invitation for an email address without storing it. Its code is generated
+   * when the email is sent and appears only there, so using the code proves the address.
+   */
+  public Invite draft(UserId user, List<RoomId> rooms, String email, Duration lifetime) {
+    Instant now = clock.instant();
+    return new Invite(ids.getAsLong(), user, rooms, 1, now, now.plus(lifetime), email, null);
+  }
+
+  /** A new code for one that is to be sent; nothing when it is not good any more. */
+  public Optional<Addressed> address(long id) {
+    String code = secrets.newCode();
+    return store
+        .renew(id, Secrets.hash(code), clock.instant())
+        .map(addressee -> new Addressed(addressee, code));
+  }
+
+  /**
+   * @param of null for everybody's
+   */
+  public List<Invite> list(@Nullable UserId of) {
+    return store.list(of, clock.instant());
+  }
+
+  public Optional<Invitation> find(String code, boolean adminsOnly) {
+    return store.find(Secrets.hash(code), adminsOnly, clock.instant());
+  }
+
+  public Acceptance accept(String code, UserId user) {
+    return store.accept(Secrets.hash(code), user, clock.instant());
+  }
+
+  /**
+   * @param of null for anybody's
+   */
+  public boolean end(long id, @Nullable UserId of, Actor by) {
+    return store.end(id, of, by, clock.instant());
+  }
+
+  /** Whom an invitation is for, with its code. */
+  public record Addressed(Addressee addressee, String code) {
+
+    /** Without the code. */
+    @Override
+    public String toString() {
+      return "Addressed[" + addressee.email() + "]";
+    }
+  }
+
+  /** A new invitation with its code. */
+  public record Made(Invite invite, String code) {
+
+    /** Without the code. */
+    @Override
+    public String toString() {
+      return "Made[" + invite.id() + "]";
+    }
+  }
+}

@@ -1,0 +1,217 @@
+package io.kodama.feature.invitations;
+
+import static io.kodama.core.rest.Permission.USER_READ;
+import static io.kodama.core.rest.Permission.USER_WRITE;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.app.PeoplePorts;
+import io.kodama.core.api.Arrivals;
+import io.kodama.core.api.RoomAccess;
+import io.kodama.core.auth.TeamRules;
+import io.kodama.core.rest.Answer;
+import io.kodama.core.rest.Call;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Links;
+import io.kodama.core.rest.Problem;
+import io.kodama.feature.invitations.InviteStore.Acceptance;
+import io.kodama.feature.invitations.InviteStore.Invitation;
+import io.kodama.feature.invitations.InviteStore.Invite;
+import io.kodama.feature.invitations.InviteStore.InvitedRoom;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.config.TeamConfig;
+import io.kodama.platform.config.TeamConfig.Circle;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Inviting people to the server and into rooms. */
+public final class InviteRoutes {
+
+  private static final int MOST_ROOMS = 100;
+  private static final int MOST_USES = 10_000;
+  private static final Duration LONGEST = Duration.ofDays(30);
+  private static final Duration USUAL = Duration.ofDays(7);
+
+  private final Invitations invitations;
+  private final TeamRules rules;
+  private final RoomAccess access;
+  private final Arrivals arrivals;
+  private final Links links;
+
+  public InviteRoutes(PeoplePorts people, RoomAccess access, Arrivals arrivals, Links links) {
+    this.invitations = people.invitations();
+    this.rules = people.rules();
+    this.access = access;
+    this.arrivals = arrivals;
+    this.links = links;
+  }
+
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("POST", "/invites", USER_WRITE, this::make),
+        Endpoint.of("GET", "/invites", USER_READ, this::list),
+        Endpoint.open("GET", "/invites/:invite", this::look),
+        Endpoint.of("DELETE", "/invites/:invite", USER_WRITE, this::end),
+        Endpoint.of("POST", "/invites/:invite/accept", USER_WRITE, this::accept));
+  }
+
+  public record Wanted(
+      @Nullable List<@Nullable String> roomIds, @Nullable Long expiresIn, @Nullable Long uses) {}
+
+  /**
+   * @param userId who invites
+   * @param code told once, as is the URL
+   * @param sentTo the address to which it went, for one that nobody hands on
+   * @param undeliverable what the mail server said, where it did not take that
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record InviteView(
+      String inviteId,
+      @Nullable String code,
+      @Nullable String url,
+      UserId userId,
+      Instant createdAt,
+      Instant expiresAt,
+      @Nullable Integer usesLeft,
+      List<RoomId> roomIds,
+      @Nullable String sentTo,
+      @Nullable String undeliverable) {
+
+    public static InviteView of(Invite invite, @Nullable String code, @Nullable String url) {
+      return new InviteView(
+          Long.toString(invite.id()),
+          code,
+          url,
+          invite.userId(),
+          invite.createdAt(),
+          invite.expiresAt(),
+          invite.usesLeft(),
+          invite.roomIds(),
+          invite.email(),
+          invite.undeliverable());
+    }
+  }
+
+  public record Invites(List<InviteView> invites) {}
+
+  /**
+   * @param name the server's
+   * @param invitedBy the server itself where somebody asked for an account
+   * @param asked whether they did
+   */
+  record Look(
+      String name,
+      String invitedBy,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean asked,
+      List<InvitedRoom> rooms,
+      Instant expiresAt) {}
+
+  private Answer make(Call call) {
+    Wanted body = call.body(Wanted.class);
+    Duration lifetime = lifetime(body.expiresIn());
+    Integer uses =
+        body.uses() == null
+            ? null
+            : Math.toIntExact(within(body.uses(), "uses", MOST_USES, MOST_USES));
+    List<RoomId> rooms = rooms(body.roomIds(), call);
+    return invitations
+        .make(call.userId(), rooms, uses, lifetime, call.actor())
+        .map(made -> InviteView.of(made.invite(), made.code(), links.invitation(call, made.code())))
+        .map(Answer::created)
+        .orElseThrow(InviteRoutes::tooMany);
+  }
+
+  static Problem tooMany() {
+    return Problem.invalid("you have %d invitations: end some first".formatted(InviteStore.MOST));
+  }
+
+  private static long within(@Nullable Long value, String name, long most, long whenAbsent) {
+    if (value != null && (value < 1 || value > most)) {
+      throw Problem.invalid("%s must be 1 to %d".formatted(name, most));
+    }
+    return value == null ? whenAbsent : value;
+  }
+
+  public static Duration lifetime(@Nullable Long expiresIn) {
+    return Duration.ofSeconds(
+        within(expiresIn, "expires_in", LONGEST.toSeconds(), USUAL.toSeconds()));
+  }
+
+  /** Rooms to which the caller may invite, who may invite at all. */
+  public List<RoomId> rooms(@Nullable List<@Nullable String> ids, Call call) {
+    List<RoomId> rooms = parsed(ids);
+    if (rules.now().invites() == Circle.ADMINS && !call.person().admin()) {
+      throw Problem.notAllowed("on this server administrators invite");
+    }
+    rooms.forEach(room -> access.administrator(room, call.userId()));
+    return rooms;
+  }
+
+  private static List<RoomId> parsed(@Nullable List<@Nullable String> ids) {
+    Set<RoomId> rooms = new LinkedHashSet<>();
+    for (String id : ids == null ? List.<@Nullable String>of() : ids) {
+      rooms.add(
+          RoomId.parse(id == null ? "" : id)
+              .orElseThrow(() -> Problem.invalid("room_ids holds something that is no room id")));
+    }
+    if (rooms.size() > MOST_ROOMS) {
+      throw Problem.invalid("room_ids holds at most " + MOST_ROOMS);
+    }
+    return List.copyOf(rooms);
+  }
+
+  private Answer list(Call call) {
+    return Answer.ok(
+        new Invites(
+            invitations.list(whose(call)).stream()
+                .map(invite -> InviteView.of(invite, null, null))
+                .toList()));
+  }
+
+  /** An administrator looks after everybody's. */
+  private static @Nullable UserId whose(Call call) {
+    return call.person().admin() ? null : call.userId();
+  }
+
+  private Answer look(Call call) {
+    TeamConfig settings = rules.now();
+    Invitation invitation =
+        invitations
+            .find(code(call), settings.invites() == Circle.ADMINS)
+            .orElseThrow(InviteRoutes::absent);
+    String team = settings.name();
+    String by = invitation.invitedBy();
+    return Answer.ok(
+        new Look(
+            team, by == null ? team : by, by == null, invitation.rooms(), invitation.expiresAt()));
+  }
+
+  private Answer accept(Call call) {
+    return switch (invitations.accept(code(call), call.userId())) {
+      case Acceptance.Accepted(List<RoomId> joined) -> {
+        arrivals.tell(call.userId(), joined);
+        yield Answer.done();
+      }
+      case Acceptance.Invalid() -> throw absent();
+    };
+  }
+
+  private Answer end(Call call) {
+    if (!invitations.end(call.idInPath("invite"), whose(call), call.actor())) {
+      throw absent();
+    }
+    return Answer.done();
+  }
+
+  private static String code(Call call) {
+    return call.path().getOrDefault("invite", "");
+  }
+
+  private static Problem absent() {
+    return Problem.notFound("invitation");
+  }
+}

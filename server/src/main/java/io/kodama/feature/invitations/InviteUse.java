@@ -1,0 +1,158 @@
+package io.kodama.feature.invitations;
+
+import io.kodama.core.room.MembershipChange;
+import io.kodama.core.store.Credential;
+import io.kodama.core.store.RoomStore.Added;
+import io.kodama.core.store.TokenHash;
+import io.kodama.core.store.postgres.CredentialRevocation;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.feature.invitations.InviteStore.InvitedRoom;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** An invitation that has not expired and whose issuer was not revoked, on a connection. */
+public final class InviteUse {
+
+  private static final Sql FIND = Sql.of("invites", "find_invite");
+  private static final Sql LOCK = Sql.of("invites", "lock_invite");
+  private static final Sql ROOMS = Sql.of("invites", "rooms_of_invite");
+  private static final Sql HAS_USED = Sql.of("invites", "has_used");
+  private static final Sql USE = Sql.of("invites", "use_invite");
+
+  private final Connection connection;
+  private final Row row;
+
+  private record Row(
+      long id,
+      @Nullable Long usesLeft,
+      Instant expiresAt,
+      @Nullable Long inviter,
+      @Nullable String invitedBy,
+      @Nullable String email,
+      @Nullable String issuer,
+      boolean byAdmin) {
+
+    static Row of(ResultSet row) throws SQLException {
+      return new Row(
+          row.getLong(1),
+          Rows.longOrNull(row, 2),
+          Rows.instant(row, 3),
+          Rows.longOrNull(row, 4),
+          row.getString(5),
+          row.getString(6),
+          row.getString(7),
+          row.getBoolean(8));
+    }
+  }
+
+  private InviteUse(Connection connection, Row row) {
+    this.connection = connection;
+    this.row = row;
+  }
+
+  public static Optional<InviteUse> find(Connection connection, TokenHash code, Instant now)
+      throws SQLException {
+    return find(connection, FIND, code, now);
+  }
+
+  /** The same for who uses it: the transaction holds its row, so that uses are counted. */
+  public static Optional<InviteUse> lock(Connection connection, TokenHash code, Instant now)
+      throws SQLException {
+    return find(connection, LOCK, code, now);
+  }
+
+  private static Optional<InviteUse> find(
+      Connection connection, Sql sql, TokenHash code, Instant now) throws SQLException {
+    Optional<Row> found;
+    try (Query statement = sql.on(connection)) {
+      statement.set("hash", code.value());
+      statement.set("now", now);
+      found = statement.one(Row::of);
+    }
+    boolean revoked =
+        found.isPresent()
+            && CredentialRevocation.isRevoked(connection, Credential.parse(found.get().issuer()));
+    return revoked ? Optional.empty() : found.map(row -> new InviteUse(connection, row));
+  }
+
+  public long id() {
+    return row.id();
+  }
+
+  /** Null for who asked for it themselves. */
+  @Nullable String invitedBy() {
+    return row.invitedBy();
+  }
+
+  Instant expiresAt() {
+    return row.expiresAt();
+  }
+
+  /** Whom it was sent to: only they have read its code. */
+  public @Nullable String email() {
+    return row.email();
+  }
+
+  /**
+   * Whether it lets another person register.
+   *
+   * @param adminsOnly whether only administrators may invite now; this does not apply to the
+   *     operator's invitations and those of earlier releases, which have no issuer
+   */
+  public boolean admits(boolean adminsOnly) {
+    return !isUsedUp() && (!adminsOnly || row.byAdmin() || row.issuer() == null);
+  }
+
+  boolean isUsedUp() {
+    Long left = row.usesLeft();
+    return left != null && left == 0;
+  }
+
+  boolean wasUsedBy(UserId user) throws SQLException {
+    try (Query statement = HAS_USED.on(connection)) {
+      statement.set("code_id", row.id());
+      statement.set("user_id", user.value());
+      return statement.one(found -> found.getBoolean(1)).orElseThrow();
+    }
+  }
+
+  /** Those to which the inviter may still add members. */
+  List<InvitedRoom> rooms() throws SQLException {
+    try (Query statement = ROOMS.on(connection)) {
+      statement.set("code_id", row.id());
+      return statement.all(room -> new InvitedRoom(new RoomId(room.getLong(1)), room.getString(2)));
+    }
+  }
+
+  /** Has the user join; returns the rooms that the user was not in. */
+  public List<RoomId> join(UserId user, Instant now) throws SQLException {
+    List<RoomId> joined = new ArrayList<>();
+    for (InvitedRoom room : rooms()) {
+      MembershipChange change = new MembershipChange(connection, room.roomId(), user);
+      UserId inviter = row.inviter() == null ? user : new UserId(row.inviter());
+      if (change.join(inviter, now) == Added.ADDED) {
+        joined.add(room.roomId());
+      }
+    }
+    return joined;
+  }
+
+  /** Counts one use. */
+  public void count(UserId user) throws SQLException {
+    try (Query statement = USE.on(connection)) {
+      statement.set("code_id", row.id());
+      statement.set("user_id", user.value());
+      statement.update();
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package io.kodama.feature.mcp;
+
+import io.kodama.feature.mcp.Door.Reply;
+import io.modelcontextprotocol.common.McpTransportContext;
+import io.modelcontextprotocol.json.McpJsonMapper;
+import io.modelcontextprotocol.server.McpServer;
+import io.modelcontextprotocol.server.McpStatelessServerHandler;
+import io.modelcontextprotocol.spec.McpSchema;
+import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
+import io.modelcontextprotocol.spec.McpSchema.ErrorCodes;
+import io.modelcontextprotocol.spec.McpSchema.JSONRPCNotification;
+import io.modelcontextprotocol.spec.McpSchema.JSONRPCRequest;
+import io.modelcontextprotocol.spec.McpSchema.JSONRPCResponse;
+import io.modelcontextprotocol.spec.McpSchema.ServerCapabilities;
+import io.modelcontextprotocol.spec.McpSchema.ToolAnnotations;
+import io.modelcontextprotocol.spec.McpStatelessServerTransport;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+/** Revisions up to November 2025, without sessions. */
+final class Introduced {
+
+  private static final Map<String, Class<?>> REQUIRED_PARAMS =
+      Map.of(
+          McpSchema.METHOD_INITIALIZE,
+          McpSchema.InitializeRequest.class,
+          McpSchema.METHOD_TOOLS_CALL,
+          McpSchema.CallToolRequest.class);
+
+  private final McpJsonMapper json;
+  private final McpStatelessServerHandler handler;
+
+  Introduced(McpJsonMapper json, String version, String instructions, List<Tool> tools) {
+    this.json = json;
+    Wire wire = new Wire();
+    var server =
+        McpServer.sync(wire)
+            .jsonMapper(json)
+            .jsonSchemaValidator(Door.ANYTHING)
+            .validateToolInputs(false)
+            .serverInfo("kodama", version)
+            .instructions(instructions)
+            .capabilities(ServerCapabilities.builder().tools(false).build());
+    for (Tool tool : tools) {
+      server.toolCall(
+          McpSchema.Tool.builder(tool.name(), tool.input())
+              .title(tool.title())
+              .description(tool.description())
+              .annotations(ToolAnnotations.builder().readOnlyHint(tool.isReading()).build())
+              .build(),
+          (context, request) -> {
+            Tool.Result result = tool.run(context.get(Door.CALLER), request.arguments());
+            return CallToolResult.builder()
+                .addTextContent(result.text())
+                .isError(result.isFailure())
+                .build();
+          });
+    }
+    server.build();
+    this.handler = Objects.requireNonNull(wire.handler);
+  }
+
+  /** Takes the server's handler, and gives it what comes over HTTP. */
+  private static final class Wire implements McpStatelessServerTransport {
+
+    private @Nullable McpStatelessServerHandler handler;
+
+    @Override
+    public void setMcpHandler(McpStatelessServerHandler newHandler) {
+      handler = newHandler;
+    }
+
+    @Override
+    public Mono<Void> closeGracefully() {
+      return Mono.empty();
+    }
+  }
+
+  Reply answer(McpTransportContext context, String body) throws IOException {
+    return switch (McpSchema.deserializeJsonRpcMessage(json, body)) {
+      case JSONRPCRequest request ->
+          new Reply(200, json.writeValueAsString(respond(context, request)));
+      case JSONRPCNotification notification -> {
+        handler.handleNotification(context, notification).block();
+        yield Reply.TAKEN;
+      }
+      default -> Reply.TAKEN;
+    };
+  }
+
+  private @Nullable JSONRPCResponse respond(McpTransportContext context, JSONRPCRequest request) {
+    if (hasValidParams(request)) {
+      return handler.handleRequest(context, request).block();
+    }
+    String message = "params is missing or does not match the schema of " + request.method() + ".";
+    return JSONRPCResponse.error(
+        request.id(), new JSONRPCResponse.JSONRPCError(ErrorCodes.INVALID_PARAMS, message));
+  }
+
+  /** The library throws on malformed parameters, or reports them as an internal error. */
+  private boolean hasValidParams(JSONRPCRequest request) {
+    Class<?> type = REQUIRED_PARAMS.get(request.method());
+    try {
+      return type == null
+          || (request.params() != null && json.convertValue(request.params(), type) != null);
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,170 @@
+package io.kodama.feature.mcp;
+
+import io.kodama.feature.mcp.Door.Reply;
+import io.modelcontextprotocol.common.McpTransportContext;
+import io.modelcontextprotocol.json.McpJsonMapper;
+import io.modelcontextprotocol.modern.JsonRpc;
+import io.modelcontextprotocol.modern.JsonRpc.JSONRPCNotification;
+import io.modelcontextprotocol.modern.JsonRpc.JSONRPCRequest;
+import io.modelcontextprotocol.modern.JsonRpc.JSONRPCResponse;
+import io.modelcontextprotocol.modern.McpSchema;
+import io.modelcontextprotocol.modern.McpSchema.CacheScope;
+import io.modelcontextprotocol.modern.McpSchema.CallToolResult;
+import io.modelcontextprotocol.modern.McpSchema.Implementation;
+import io.modelcontextprotocol.modern.McpSchema.TextContent;
+import io.modelcontextprotocol.modern.McpSchema.ToolAnnotations;
+import io.modelcontextprotocol.modern.server.HmacRequestStateCodec;
+import io.modelcontextprotocol.modern.server.McpHeaders;
+import io.modelcontextprotocol.modern.server.McpRequestContext;
+import io.modelcontextprotocol.modern.server.McpServer;
+import io.modelcontextprotocol.modern.server.McpSyncResponse;
+import io.modelcontextprotocol.modern.server.McpTransportResponse;
+import io.modelcontextprotocol.modern.server.feature.McpSyncTool;
+import io.modelcontextprotocol.modern.server.feature.McpSyncToolRepository;
+import io.modelcontextprotocol.modern.server.feature.ToolsFeature;
+import io.modelcontextprotocol.modern.server.feature.ToolsPage;
+import io.modelcontextprotocol.modern.server.transport.McpHeaderDecoder;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The revision of July 2026, in which each request stands alone. */
+final class Standalone {
+
+  private static final String META_VERSION = "io.modelcontextprotocol/protocolVersion";
+  private static final int MISMATCH = -32020;
+  private static final int KEY_BYTES = 32;
+
+  /** What HTTP says where the protocol asks for more than 200. */
+  private static final Map<Integer, Integer> STATUSES =
+      Map.of(-32700, 400, -32600, 400, -32601, 404, MISMATCH, 400, -32021, 400, -32022, 400);
+
+  private final McpJsonMapper json;
+  private final McpServer server;
+
+  Standalone(McpJsonMapper json, String version, String instructions, List<Tool> tools) {
+    this.json = json;
+    this.server =
+        McpServer.builder()
+            .jsonMapper(json)
+            .serverInfo(Implementation.builder("kodama", version).build())
+            .instructions(instructions)
+            .requestStateCodec(HmacRequestStateCodec.builder().key(key()).build())
+            .feature(
+                ToolsFeature.ofSync(
+                    new Shelf(tools),
+                    json,
+                    Door.ANYTHING,
+                    Duration.ofMinutes(5).toMillis(),
+                    CacheScope.valueOf("PUBLIC")))
+            .build();
+  }
+
+  /** For what tools would remember between two requests; ours remember nothing. */
+  private static byte[] key() {
+    byte[] key = new byte[KEY_BYTES];
+    new SecureRandom().nextBytes(key);
+    return key;
+  }
+
+  /** The tools, which are the same for everybody. */
+  private static final class Shelf implements McpSyncToolRepository {
+
+    private final Map<String, McpSyncTool> tools = new LinkedHashMap<>();
+
+    Shelf(List<Tool> all) {
+      for (Tool tool : all) {
+        McpSchema.Tool definition =
+            McpSchema.Tool.builder(tool.name(), tool.input())
+                .title(tool.title())
+                .description(tool.description())
+                .annotations(ToolAnnotations.builder().readOnlyHint(tool.isReading()).build())
+                .build();
+        tools.put(
+            tool.name(),
+            McpSyncTool.of(
+                definition,
+                (context, request) -> {
+                  Object caller = context.transportContext().get(Door.CALLER);
+                  Tool.Result result = tool.run(caller, request.arguments());
+                  return McpSyncResponse.result(
+                      CallToolResult.builder()
+                          .addContent(TextContent.builder(result.text()).build())
+                          .isError(result.isFailure())
+                          .build());
+                }));
+      }
+    }
+
+    @Override
+    public ToolsPage list(McpRequestContext context, @Nullable String cursor) {
+      return ToolsPage.of(tools.values().stream().map(McpSyncTool::definition).toList());
+    }
+
+    @Override
+    public @Nullable McpSyncTool find(McpRequestContext context, String name) {
+      return tools.get(name);
+    }
+  }
+
+  Reply answer(McpTransportContext context, String body, UnaryOperator<@Nullable String> headers)
+      throws IOException {
+    return switch (JsonRpc.deserializeMessage(json, body)) {
+      case JSONRPCRequest request -> {
+        String flaw = flaw(request, headers);
+        yield flaw == null
+            ? answer(context.putAll(mirrored(headers)), request)
+            : failure(
+                JSONRPCResponse.error(
+                    request.id(), new JSONRPCResponse.JSONRPCError(MISMATCH, flaw)));
+      }
+      case JSONRPCNotification notification -> {
+        server.handleNotification(context, notification).block();
+        yield Reply.TAKEN;
+      }
+      default -> throw new IOException("an answer to no question");
+    };
+  }
+
+  private Reply answer(McpTransportContext context, JSONRPCRequest request) throws IOException {
+    return switch (server.handleBlocking(context, request).block()) {
+      case McpTransportResponse.Result result ->
+          new Reply(200, json.writeValueAsString(result.response()));
+      case McpTransportResponse.Error error -> failure(error.response());
+      case null, default -> throw new IOException("nothing here is told bit by bit");
+    };
+  }
+
+  private Reply failure(JSONRPCResponse response) throws IOException {
+    int status =
+        response.error() == null ? 200 : STATUSES.getOrDefault(response.error().code(), 200);
+    return new Reply(status, json.writeValueAsString(response));
+  }
+
+  private static Map<String, Object> mirrored(UnaryOperator<@Nullable String> headers) {
+    return Map.of(McpHeaders.TRANSPORT_CONTEXT_KEY, McpHeaderDecoder.headers(new Mirror(headers)));
+  }
+
+  /** What stands in the headers again, so that proxies need not read the body, is the same. */
+  private static @Nullable String flaw(
+      JSONRPCRequest request, UnaryOperator<@Nullable String> headers) {
+    Map<?, ?> params = request.params() instanceof Map<?, ?> map ? map : Map.of();
+    Map<?, ?> meta = params.get("_meta") instanceof Map<?, ?> map ? map : Map.of();
+    if (!request.method().equals(headers.apply("Mcp-Method"))) {
+      return "Mcp-Method is not the method";
+    }
+    if (!String.valueOf(meta.get(META_VERSION)).equals(headers.apply(Door.VERSION))) {
+      return Door.VERSION + " is not the version in _meta";
+    }
+    String name = headers.apply("Mcp-Name");
+    boolean isSame =
+        name != null
+            && String.valueOf(params.get("name")).equals(McpHeaderDecoder.decodeValue(name));
+    return request.method().equals("tools/call") && !isSame ? "Mcp-Name is not the tool" : null;
+  }
+}

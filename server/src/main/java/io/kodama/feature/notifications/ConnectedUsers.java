@@ -1,0 +1,39 @@
+package io.kodama.feature.notifications;
+
+import io.kodama.core.presence.Presence;
+import io.kodama.core.presence.Presence.Status;
+import io.kodama.model.UserId;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Who has a device that may show a message by itself. */
+record ConnectedUsers(Set<UserId> users) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ConnectedUsers.class);
+  private static final long PATIENCE_MILLIS = 3_000;
+
+  /** Without an answer all of them: then everybody is given the time to show it. */
+  static ConnectedUsers among(Set<UserId> users, Presence presence) throws InterruptedException {
+    if (users.isEmpty()) {
+      return new ConnectedUsers(Set.of());
+    }
+    try {
+      List<Status> statuses =
+          presence
+              .statuses(users)
+              .toCompletableFuture()
+              .get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+      return new ConnectedUsers(
+          statuses.stream().filter(Status::online).map(Status::userId).collect(Collectors.toSet()));
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.warn("it is not known who has a live device: {}", e.toString());
+      return new ConnectedUsers(users);
+    }
+  }
+}

@@ -1,0 +1,179 @@
+package io.kodama.feature.notifications;
+
+import static java.util.stream.Collectors.toSet;
+
+import io.kodama.core.presence.Presence;
+import io.kodama.core.receipts.DeliveryReceipts;
+import io.kodama.core.user.UserStore;
+import io.kodama.feature.notifications.push.NoticeQueue;
+import io.kodama.feature.notifications.push.PushService;
+import io.kodama.feature.notifications.store.DeviceStore;
+import io.kodama.feature.notifications.store.Follower;
+import io.kodama.feature.notifications.store.NoticeStore;
+import io.kodama.model.PushKind;
+import io.kodama.platform.config.PushConfig;
+import io.kodama.platform.config.PushConfig.Contents;
+import io.kodama.platform.runtime.BackgroundJob;
+import io.kodama.platform.runtime.Backoff;
+import io.kodama.platform.telemetry.Metrics;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Notifies whom messages did not reach. Started once, closed once; any number of processes may run
+ * one on the same store.
+ */
+public final class Notifier implements AutoCloseable {
+
+  /** How often to look for work. */
+  private static final Duration PERIOD = Duration.ofMillis(200);
+
+  /** Looking may take this part of the time at most, however much there is to look at. */
+  private static final int SHARE = 4;
+
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+
+  private final NoticeQueue queue;
+  private final List<PushService> services;
+  private final Decider decider;
+  private final Dispatcher dispatcher;
+  private final Thread deciding;
+  private final Thread dispatching;
+  private final CountDownLatch closing = new CountDownLatch(1);
+
+  /** What the notifier reaches the rest of the system through. */
+  public record Ports(
+      Follower follower,
+      NoticeStore notices,
+      DeviceStore devices,
+      UserStore users,
+      DeliveryReceipts receipts,
+      Presence presence,
+      NoticeQueue queue) {}
+
+  /**
+   * @param ports the queue becomes the notifier's to close
+   * @param services one for each kind; they become the notifier's to close
+   */
+  public Notifier(
+      Ports ports,
+      List<PushService> services,
+      PushConfig config,
+      InstantSource clock,
+      Metrics metrics) {
+    this(ports, services, config, clock, System::nanoTime, metrics);
+  }
+
+  Notifier(
+      Ports ports,
+      List<PushService> services,
+      PushConfig config,
+      InstantSource clock,
+      LongSupplier nanoTime,
+      Metrics metrics) {
+    this.queue = ports.queue();
+    this.services = List.copyOf(services);
+    this.decider =
+        new Decider(
+            ports.follower(),
+            ports.notices(),
+            ports.receipts(),
+            ports.presence(),
+            new FirstSeen(config.patience()),
+            config.expiry(),
+            clock,
+            nanoTime,
+            metrics);
+    Set<PushKind> kinds = services.stream().map(PushService::kind).collect(toSet());
+    this.dispatcher = new Dispatcher(ports.notices(), queue, kinds, clock, metrics);
+    this.deciding = thread("push-decider", decider::decide);
+    this.dispatching = thread("push-dispatcher", dispatcher::dispatch);
+    RandomGenerator random = RandomGenerator.getDefault();
+    Courier courier =
+        new Courier(new CircuitBreakers(nanoTime, random), new DeviceBackoffs(nanoTime), random);
+    for (PushService service : services) {
+      Sender.Rules rules =
+          new Sender.Rules(
+              config.pause(), config.expiry(), quotes(config.contents(), service.kind()));
+      Sender sender = new Sender(ports, service, courier, rules, clock, metrics);
+      queue.open(service.kind(), sender::send);
+    }
+  }
+
+  private static boolean quotes(Contents contents, PushKind kind) {
+    return switch (contents) {
+      case NONE -> false;
+      case ENCRYPTED -> kind == PushKind.WEBPUSH;
+      case ALL -> true;
+    };
+  }
+
+  public void start() {
+    deciding.start();
+    dispatching.start();
+  }
+
+  /** Decides and dispatches once on the calling thread. Use it instead of {@link #start}. */
+  void runOnce() throws InterruptedException {
+    decider.decide();
+    dispatcher.dispatch();
+  }
+
+  private interface Step {
+    void run() throws InterruptedException;
+  }
+
+  private Thread thread(String name, Step step) {
+    BackgroundJob job = new BackgroundJob(name);
+    return Thread.ofVirtual().name(name).unstarted(() -> run(job, step));
+  }
+
+  private void run(BackgroundJob job, Step step) {
+    Backoff backoff =
+        new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(10), RandomGenerator.getDefault());
+    try {
+      while (closing.getCount() > 0) {
+        long began = System.nanoTime();
+        try {
+          step.run();
+          backoff.reset();
+          Duration took = Duration.ofNanos(System.nanoTime() - began).multipliedBy(SHARE);
+          pause(took.compareTo(PERIOD) > 0 ? took : PERIOD);
+        } catch (RuntimeException | Error e) {
+          job.failed(e);
+          pause(backoff.next());
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Over at once when this is closed. */
+  private void pause(Duration time) throws InterruptedException {
+    closing.await(time.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** What is being sent is finished; the rest stays in the store. Blocks, within a bound. */
+  @Override
+  public void close() {
+    closing.countDown();
+    try {
+      for (Thread thread : List.of(deciding, dispatching)) {
+        if (thread.getState() != Thread.State.NEW && !thread.join(STOP_TIMEOUT)) {
+          thread.interrupt();
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    queue.close();
+    services.forEach(PushService::close);
+  }
+}

@@ -1,0 +1,65 @@
+package io.kodama.feature.notifications;
+
+import io.kodama.feature.notifications.push.PushService;
+import io.kodama.feature.notifications.push.apns.ApnsService;
+import io.kodama.feature.notifications.push.fcm.FcmService;
+import io.kodama.feature.notifications.push.log.LogService;
+import io.kodama.feature.notifications.push.webhook.WebhookService;
+import io.kodama.feature.notifications.push.webpush.VapidKey;
+import io.kodama.feature.notifications.push.webpush.WebPushService;
+import io.kodama.model.PushKind;
+import io.kodama.platform.config.PushConfig;
+import io.kodama.platform.outbound.HttpService;
+import io.kodama.platform.runtime.StartFailure;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** The services that notifications go out by, as far as they are set up. */
+public final class PushServices {
+
+  private PushServices() {}
+
+  /** What devices can ask for. */
+  public static Set<PushKind> kinds(PushConfig config) {
+    Set<PushKind> kinds = EnumSet.of(PushKind.WEBPUSH);
+    config.fcm().ifPresent(_ -> kinds.add(PushKind.FCM));
+    config.apns().ifPresent(_ -> kinds.add(PushKind.APNS));
+    config.webhook().ifPresent(_ -> kinds.add(PushKind.WEBHOOK));
+    if (config.log()) {
+      kinds.add(PushKind.LOG);
+    }
+    return kinds;
+  }
+
+  public static List<PushService> open(PushConfig config, VapidKey key, InstantSource clock)
+      throws StartFailure {
+    List<PushService> services = new ArrayList<>();
+    try {
+      services.add(
+          new WebPushService(new HttpService(), key, config.contact(), config.networks(), clock));
+      if (config.fcm().isPresent()) {
+        services.add(new FcmService(new HttpService(), config.fcm().get(), clock));
+      }
+      if (config.apns().isPresent()) {
+        services.add(new ApnsService(new HttpService(), config.apns().get(), clock));
+      }
+      if (config.webhook().isPresent()) {
+        services.add(new WebhookService(new HttpService(), config.webhook().get(), clock));
+      }
+      if (config.log()) {
+        services.add(new LogService());
+      }
+      return services;
+    } catch (IOException e) {
+      services.forEach(PushService::close);
+      throw new StartFailure(
+          "notifications cannot be sent (%s); see push.fcm-key-file and push.apns-key-file"
+              .formatted(e.getMessage()),
+          e);
+    }
+  }
+}

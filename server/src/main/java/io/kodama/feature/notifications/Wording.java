@@ -1,0 +1,73 @@
+package io.kodama.feature.notifications;
+
+import io.kodama.model.MessageText;
+import org.jspecify.annotations.Nullable;
+
+/** What notifications say besides what people wrote: one for each language. */
+enum Wording {
+  EN(
+      "New message",
+      "%d new messages",
+      "%s wrote a message",
+      "%s: %s",
+      "%d new messages, %s",
+      "%d new messages in %d rooms"),
+  JA("新着メッセージ", "新着メッセージ %d件", "%sさんからのメッセージ", "%s: %s", "新着%d件 %s", "%2$d件の会話に新着メッセージ計%1$d件");
+
+  /** Longest quotation, in code points; a notification shows a few lines. */
+  private static final int MAX_QUOTE = 200;
+
+  private final String one;
+  private final String many;
+  private final String from;
+  private final String quoted;
+  private final String manyWithNewest;
+  private final String total;
+
+  Wording(
+      String one, String many, String from, String quoted, String manyWithNewest, String total) {
+    this.one = one;
+    this.many = many;
+    this.from = from;
+    this.quoted = quoted;
+    this.manyWithNewest = manyWithNewest;
+    this.total = total;
+  }
+
+  static Wording of(String language) {
+    return language.equals("ja") ? JA : EN;
+  }
+
+  /**
+   * @param sender who wrote the newest message; null in a direct room, where the title says it
+   * @param content what it says; null when that may not be told
+   */
+  String body(int count, @Nullable String sender, @Nullable String content) {
+    String newest;
+    if (content != null) {
+      newest = sender == null ? quote(content) : quoted.formatted(sender, quote(content));
+    } else if (sender != null) {
+      newest = from.formatted(sender);
+    } else {
+      return count == 1 ? one : many.formatted(count);
+    }
+    return count == 1 ? newest : manyWithNewest.formatted(count, newest);
+  }
+
+  /** What is new in several rooms. */
+  String total(int messages, int rooms) {
+    return total.formatted(messages, rooms);
+  }
+
+  /** What may be quoted of a message: only text is meant to be read. */
+  static @Nullable String text(String messageType, String content) {
+    return messageType.equals(MessageText.DEFAULT_TYPE) ? content : null;
+  }
+
+  private static String quote(String content) {
+    String line = content.strip().replaceAll("\\s+", " ");
+    return line.codePointCount(0, line.length()) <= MAX_QUOTE
+        ? line
+        : line.substring(0, line.offsetByCodePoints(0, MAX_QUOTE)) + "…";
+  }
+}

@@ -1,0 +1,84 @@
+package io.kodama.feature.notifications.push.apns;
+
+import io.kodama.platform.outbound.HttpService;
+import io.kodama.platform.outbound.PushOutcome;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What Apple says, and what follows from it. Only status 410 says that a device is gone; {@code
+ * BadDeviceToken} answers a wrong {@code push.apns-url} too. Source: <a
+ * href="https://developer.apple.com/documentation/usernotifications/handling-notification-responses-from-apns">answers</a>.
+ *
+ * @param reason Apple's word for what is wrong; empty when there is none
+ * @param since when Apple knew that a device is gone; null when it did not say
+ */
+record ApnsAnswer(HttpResponse<String> response, String reason, @Nullable Instant since) {
+
+  /** What failed in Apple's service may be sent again after this time. */
+  private static final Duration AFTER_FAILURE = Duration.ofMinutes(15);
+
+  private static final Duration AFTER_TOO_MANY = Duration.ofMinutes(1);
+
+  private static final String PLACE =
+      "push.apns-url and push.apns-topic must fit the app as it was built: apps run from Xcode use"
+          + " https://api.sandbox.push.apple.com, others https://api.push.apple.com";
+  private static final String TOPIC =
+      "push.apns-topic must be the app's bundle id, and the key of push.apns-key-file must be"
+          + " allowed to send to it";
+  private static final String KEY =
+      "push.apns-key-file, push.apns-key-id and push.apns-team-id must belong together, and the key"
+          + " must be allowed for the environment of push.apns-url";
+
+  private static final Pattern REASON = Pattern.compile("\"reason\"\\s*:\\s*\"(\\w+)\"");
+  private static final Pattern TIMESTAMP = Pattern.compile("\"timestamp\"\\s*:\\s*(\\d{1,15})\\b");
+
+  static ApnsAnswer of(HttpResponse<String> response) {
+    Matcher reason = REASON.matcher(response.body());
+    Matcher since = TIMESTAMP.matcher(response.body());
+    return new ApnsAnswer(
+        response,
+        reason.find() ? reason.group(1) : "",
+        since.find() ? Instant.ofEpochMilli(Long.parseLong(since.group(1))) : null);
+  }
+
+  /** Our token is too old, or so Apple's clock says. */
+  boolean wantsNewToken() {
+    return reason.equals("ExpiredProviderToken");
+  }
+
+  PushOutcome outcome(Instant now) {
+    String why = HttpService.why(response);
+    return switch (reason) {
+      case "BadDeviceToken", "DeviceTokenNotForTopic" -> new PushOutcome.Foreign(why, PLACE);
+      case "BadTopic", "MissingTopic", "TopicDisallowed" ->
+          new PushOutcome.Misconfigured(why, TOPIC);
+      case "InvalidProviderToken",
+          "MissingProviderToken",
+          "UnrelatedKeyIdInToken",
+          "BadEnvironmentKeyIdInToken" ->
+          new PushOutcome.Misconfigured(why, KEY);
+      case "TooManyRequests" -> new PushOutcome.TooMany(why, AFTER_TOO_MANY);
+      case "ExpiredProviderToken", "TooManyProviderTokenUpdates", "IdleTimeout" ->
+          new PushOutcome.Later(why, null);
+      default -> byStatus(why, now);
+    };
+  }
+
+  private PushOutcome byStatus(String why, Instant now) {
+    if (response.statusCode() == 410) {
+      return new PushOutcome.Gone(why, since);
+    }
+    if (response.statusCode() == 404) {
+      return new PushOutcome.Refused(why); // the path is wrong, not the device
+    }
+    PushOutcome outcome = HttpService.outcome(response, now);
+    return outcome instanceof PushOutcome.Later later && response.statusCode() >= 500
+        ? later.withFirst(AFTER_FAILURE)
+        : outcome;
+  }
+}

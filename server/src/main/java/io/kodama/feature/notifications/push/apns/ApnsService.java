@@ -1,0 +1,142 @@
+package io.kodama.feature.notifications.push.apns;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.kodama.feature.notifications.push.Notification;
+import io.kodama.feature.notifications.push.PushService;
+import io.kodama.feature.notifications.push.http.KeyFile;
+import io.kodama.feature.notifications.push.http.NotificationJson;
+import io.kodama.feature.notifications.push.http.Renewed;
+import io.kodama.feature.notifications.push.http.Renewed.Token;
+import io.kodama.feature.notifications.push.http.SignedToken;
+import io.kodama.feature.notifications.store.DeviceStore.Subscription;
+import io.kodama.model.PushKind;
+import io.kodama.platform.config.PushConfig.Apns;
+import io.kodama.platform.outbound.HttpService;
+import io.kodama.platform.outbound.PushOutcome;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.security.PrivateKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+
+/**
+ * Apple's push service. Sources: <a
+ * href="https://developer.apple.com/documentation/usernotifications/sending-notification-requests-to-apns">requests</a>,
+ * <a
+ * href="https://developer.apple.com/documentation/usernotifications/establishing-a-token-based-connection-to-apns">tokens</a>.
+ */
+public final class ApnsService implements PushService {
+
+  /** Apple takes no token that is older than an hour; this leaves room for clocks that differ. */
+  private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(40);
+
+  /** Apple refuses connections on which tokens change more often, whatever it said of the last. */
+  private static final Duration SHORTEST_LIFETIME = Duration.ofMinutes(20);
+
+  private final HttpService http;
+  private final Apns config;
+  private final InstantSource clock;
+  private final Renewed<IOException> token;
+
+  /**
+   * @param http becomes this service's to close
+   * @throws IOException when the key file cannot be read
+   */
+  public ApnsService(HttpService http, Apns config, InstantSource clock) throws IOException {
+    this.http = http;
+    this.config = config;
+    this.clock = clock;
+    PrivateKey key;
+    try {
+      key = KeyFile.read(Files.readString(config.keyFile()), "EC");
+    } catch (IllegalArgumentException e) {
+      throw new IOException(config.keyFile() + " is not a .p8 file", e);
+    }
+    this.token = new Renewed<>(clock, () -> newToken(key));
+  }
+
+  @Override
+  public PushKind kind() {
+    return PushKind.APNS;
+  }
+
+  @Override
+  public String host(Subscription device) {
+    return URI.create(config.url()).getRawAuthority();
+  }
+
+  @Override
+  public boolean keepsOne(Subscription device) {
+    return true;
+  }
+
+  @Override
+  public PushOutcome send(Subscription device, Notification notification)
+      throws InterruptedException {
+    try {
+      String bearer = token.get();
+      Instant end = clock.instant().plus(notification.lifetime());
+      HttpRequest request =
+          HttpRequest.newBuilder(
+                  URI.create(
+                      config.url()
+                          + "/3/device/"
+                          + URLEncoder.encode(device.address(), StandardCharsets.UTF_8)))
+              .version(HttpClient.Version.HTTP_2)
+              .header("authorization", "bearer " + bearer)
+              .header("apns-topic", config.topic())
+              .header("apns-push-type", "alert")
+              .header("apns-priority", notification.urgent() ? "10" : "5")
+              .header("apns-expiration", Long.toString(end.getEpochSecond()))
+              .header("apns-collapse-id", notification.topic())
+              .POST(
+                  BodyPublishers.ofByteArray(
+                      NotificationJson.object(json -> write(json, notification))))
+              .build();
+      ApnsAnswer answer = ApnsAnswer.of(http.call(request));
+      if (answer.wantsNewToken()) {
+        token.refused(bearer);
+      }
+      return answer.outcome(clock.instant());
+    } catch (IOException e) {
+      return HttpService.outcome(e);
+    }
+  }
+
+  private static void write(JsonGenerator json, Notification notification) throws IOException {
+    json.writeObjectFieldStart("aps");
+    json.writeObjectFieldStart("alert");
+    json.writeStringField("title", notification.title());
+    if (notification.total() != null) {
+      json.writeStringField("subtitle", notification.total());
+    }
+    json.writeStringField("body", notification.body());
+    json.writeEndObject();
+    json.writeStringField("sound", "default");
+    json.writeStringField("thread-id", notification.topic());
+    json.writeEndObject();
+    NotificationJson.writeFacts(json, notification);
+  }
+
+  private Token newToken(PrivateKey key) {
+    Instant now = clock.instant();
+    String value =
+        SignedToken.sign(
+            key,
+            "\"kid\":\"" + config.keyId() + "\"",
+            "{\"iss\":\"%s\",\"iat\":%d}".formatted(config.teamId(), now.getEpochSecond()));
+    return new Token(value, now.plus(TOKEN_LIFETIME), now.plus(SHORTEST_LIFETIME));
+  }
+
+  @Override
+  public void close() {
+    http.close();
+  }
+}

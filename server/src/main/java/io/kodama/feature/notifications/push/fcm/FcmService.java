@@ -1,0 +1,210 @@
+package io.kodama.feature.notifications.push.fcm;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.feature.notifications.push.Notification;
+import io.kodama.feature.notifications.push.PushService;
+import io.kodama.feature.notifications.push.http.NotificationJson;
+import io.kodama.feature.notifications.push.http.Renewed;
+import io.kodama.feature.notifications.push.http.Renewed.Token;
+import io.kodama.feature.notifications.push.http.SignedToken;
+import io.kodama.feature.notifications.store.DeviceStore.Payload;
+import io.kodama.feature.notifications.store.DeviceStore.Subscription;
+import io.kodama.model.PushKind;
+import io.kodama.platform.config.PushConfig.Fcm;
+import io.kodama.platform.outbound.HttpService;
+import io.kodama.platform.outbound.PushOutcome;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Objects;
+
+/**
+ * Firebase Cloud Messaging. Sources: <a
+ * href="https://firebase.google.com/docs/reference/fcm/rest/v1/projects.messages">messages</a>, <a
+ * href="https://developers.google.com/identity/protocols/oauth2/service-account#httprest">tokens</a>.
+ */
+public final class FcmService implements PushService {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String SCOPE = "https://www.googleapis.com/auth/firebase.messaging";
+  private static final String GRANT = "urn:ietf:params:oauth:grant-type:jwt-bearer";
+
+  /** A token is renewed so long before its end. */
+  private static final Duration MARGIN = Duration.ofMinutes(5);
+
+  private static final String KEY =
+      "push.fcm-key-file must hold a key that is still valid in Google's console, and this"
+          + " machine's clock must be right";
+
+  /** Google gives this account no token, however often it is asked. */
+  private static final class NoTokenException extends IOException {
+
+    private static final long serialVersionUID = 1;
+
+    NoTokenException(String message) {
+      super(message);
+    }
+  }
+
+  private final HttpService http;
+  private final ServiceAccount account;
+  private final URI url;
+  private final InstantSource clock;
+  private final Renewed<IOException> token;
+
+  /**
+   * @param http becomes this service's to close
+   * @throws IOException when the key file cannot be read
+   */
+  public FcmService(HttpService http, Fcm config, InstantSource clock) throws IOException {
+    this.http = http;
+    this.account = ServiceAccount.read(config.keyFile());
+    this.url = URI.create(config.url() + "/v1/projects/" + account.projectId() + "/messages:send");
+    this.clock = clock;
+    this.token = new Renewed<>(clock, this::newToken);
+  }
+
+  @Override
+  public PushKind kind() {
+    return PushKind.FCM;
+  }
+
+  @Override
+  public String host(Subscription device) {
+    return url.getRawAuthority();
+  }
+
+  @Override
+  public boolean keepsOne(Subscription device) {
+    return device.payload() == Payload.NOTIFICATION;
+  }
+
+  @Override
+  public PushOutcome send(Subscription device, Notification notification)
+      throws InterruptedException {
+    try {
+      String bearer = token.get();
+      HttpRequest request =
+          HttpRequest.newBuilder(url)
+              .header("Authorization", "Bearer " + bearer)
+              .header("Content-Type", "application/json")
+              .POST(
+                  BodyPublishers.ofByteArray(
+                      NotificationJson.object(json -> write(json, device, notification))))
+              .build();
+      FcmAnswer answer = FcmAnswer.of(http.call(request));
+      if (answer.wantsNewToken()) {
+        token.refused(bearer);
+      }
+      return answer.outcome(clock.instant());
+    } catch (NoTokenException e) {
+      return new PushOutcome.Misconfigured(Objects.requireNonNull(e.getMessage()), KEY);
+    } catch (IOException e) {
+      return HttpService.outcome(e);
+    }
+  }
+
+  private static void write(JsonGenerator json, Subscription device, Notification notification)
+      throws IOException {
+    json.writeObjectFieldStart("message");
+    json.writeStringField("token", device.address());
+    switch (device.payload()) {
+      case NOTIFICATION -> writeNotification(json, notification);
+      case DATA -> writeData(json, notification);
+    }
+    json.writeEndObject();
+  }
+
+  /** Shown by the system. While the device is off, the next one of any room takes its place. */
+  private static void writeNotification(JsonGenerator json, Notification notification)
+      throws IOException {
+    String total = notification.total();
+    json.writeObjectFieldStart("notification");
+    json.writeStringField("title", notification.title());
+    json.writeStringField(
+        "body", total == null ? notification.body() : notification.body() + "\n" + total);
+    json.writeEndObject();
+    json.writeObjectFieldStart("data");
+    NotificationJson.writeFacts(json, notification);
+    json.writeEndObject();
+    writeDelivery(json, notification);
+    json.writeStringField("collapse_key", notification.topic());
+    json.writeObjectFieldStart("notification");
+    json.writeStringField("tag", notification.topic());
+    json.writeEndObject();
+    json.writeEndObject();
+  }
+
+  /**
+   * Shown by the app. Without a key by which later ones take its place: Google keeps four of those
+   * for a device, and a hundred others.
+   */
+  private static void writeData(JsonGenerator json, Notification notification) throws IOException {
+    json.writeObjectFieldStart("data");
+    NotificationJson.writeFacts(json, notification);
+    json.writeStringField("title", notification.title());
+    json.writeStringField("body", notification.body());
+    json.writeStringField("topic", notification.topic());
+    json.writeEndObject();
+    writeDelivery(json, notification);
+    json.writeEndObject();
+  }
+
+  /** Begins what concerns Android alone. */
+  private static void writeDelivery(JsonGenerator json, Notification notification)
+      throws IOException {
+    json.writeObjectFieldStart("android");
+    json.writeStringField("priority", notification.urgent() ? "high" : "normal");
+    json.writeStringField("ttl", notification.lifetime().toSeconds() + "s");
+  }
+
+  private Token newToken() throws IOException, InterruptedException {
+    Instant now = clock.instant();
+    String claims =
+        "{\"iss\":\"%s\",\"scope\":\"%s\",\"aud\":\"%s\",\"iat\":%d,\"exp\":%d}"
+            .formatted(
+                account.clientEmail(),
+                SCOPE,
+                account.tokenUri(),
+                now.getEpochSecond(),
+                now.getEpochSecond() + 3600);
+    String assertion =
+        SignedToken.sign(
+            account.key(), "\"typ\":\"JWT\",\"kid\":\"" + account.keyId() + "\"", claims);
+    HttpRequest request =
+        HttpRequest.newBuilder(account.tokenUri())
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .POST(
+                BodyPublishers.ofString(
+                    "grant_type="
+                        + URLEncoder.encode(GRANT, StandardCharsets.UTF_8)
+                        + "&assertion="
+                        + assertion))
+            .build();
+    HttpResponse<String> answer = http.call(request);
+    if (answer.statusCode() != 200) {
+      String why = "no token for " + account + ": " + HttpService.why(answer);
+      throw answer.statusCode() == 400 || answer.statusCode() == 401
+          ? new NoTokenException(why)
+          : new IOException(why);
+    }
+    JsonNode given = JSON.readTree(answer.body());
+    return new Token(
+        given.path("access_token").asText(),
+        now.plusSeconds(given.path("expires_in").asLong(3600)).minus(MARGIN));
+  }
+
+  @Override
+  public void close() {
+    http.close();
+  }
+}

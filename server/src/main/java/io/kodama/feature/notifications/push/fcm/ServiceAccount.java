@@ -1,0 +1,54 @@
+package io.kodama.feature.notifications.push.fcm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.feature.notifications.push.http.KeyFile;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.PrivateKey;
+
+/**
+ * Who we are to Google.
+ *
+ * @param tokenUri where tokens are given out
+ */
+record ServiceAccount(
+    String projectId, String clientEmail, String keyId, PrivateKey key, URI tokenUri) {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /**
+   * Reads the file that Google's console gives out.
+   *
+   * @throws IOException when it is no such file
+   */
+  static ServiceAccount read(Path file) throws IOException {
+    JsonNode fields = JSON.readTree(Files.readAllBytes(file));
+    try {
+      return new ServiceAccount(
+          text(fields, "project_id"),
+          text(fields, "client_email"),
+          text(fields, "private_key_id"),
+          KeyFile.read(text(fields, "private_key"), "RSA"),
+          URI.create(text(fields, "token_uri")));
+    } catch (IllegalArgumentException e) {
+      throw new IOException(file + " is not the JSON file of a service account", e);
+    }
+  }
+
+  private static String text(JsonNode fields, String name) {
+    String text = fields.path(name).asText();
+    if (text.isEmpty()) {
+      throw new IllegalArgumentException(name + " is missing");
+    }
+    return text;
+  }
+
+  /** Without the key. */
+  @Override
+  public String toString() {
+    return "ServiceAccount[" + clientEmail + "]";
+  }
+}

@@ -1,0 +1,40 @@
+package io.kodama.feature.notifications.push.http;
+
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.util.Base64;
+
+/** A JSON Web Token (RFC 7519) as services want it from us: signed with ES256 or RS256. */
+public final class SignedToken {
+
+  private SignedToken() {}
+
+  /**
+   * @param header what stands in the header besides the algorithm, JSON without braces; may be
+   *     empty
+   * @param claims a JSON object
+   */
+  public static String sign(PrivateKey key, String header, String claims) {
+    boolean curve = key.getAlgorithm().equals("EC");
+    String algorithm = "{\"alg\":\"" + (curve ? "ES256" : "RS256") + "\"";
+    String text =
+        base64(algorithm + (header.isEmpty() ? "" : "," + header) + "}") + "." + base64(claims);
+    try {
+      Signature signature =
+          Signature.getInstance(curve ? "SHA256withECDSAinP1363Format" : "SHA256withRSA");
+      signature.initSign(key);
+      signature.update(text.getBytes(StandardCharsets.US_ASCII));
+      return text + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(signature.sign());
+    } catch (GeneralSecurityException e) {
+      throw new IllegalArgumentException("this key cannot sign", e);
+    }
+  }
+
+  private static String base64(String text) {
+    return Base64.getUrlEncoder()
+        .withoutPadding()
+        .encodeToString(text.getBytes(StandardCharsets.UTF_8));
+  }
+}

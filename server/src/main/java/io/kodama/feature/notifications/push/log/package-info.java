@@ -1,0 +1,5 @@
+/** Adapter: the server's log, for development. */
+@NullMarked
+package io.kodama.feature.notifications.push.log;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,218 @@
+package io.kodama.feature.notifications.push.rabbit;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.DefaultConsumer;
+import com.rabbitmq.client.Envelope;
+import com.rabbitmq.client.ShutdownSignalException;
+import io.kodama.feature.notifications.push.NoticeQueue;
+import io.kodama.feature.notifications.store.NoticeStore.Due;
+import io.kodama.model.PushKind;
+import io.kodama.platform.runtime.BackgroundJob;
+import io.kodama.platform.runtime.Reminder;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One queue for each kind, {@code kodama.push.<kind>}, whose batches go to whichever process has
+ * time for them. Thread-safe; blocks.
+ *
+ * <p>The queues are quorum queues, which RabbitMQ 3.10 and 4 know alike. A batch is forgotten after
+ * a minute, when its notices have come due again; and past {@value #MAX_BATCHES} batches none is
+ * taken in. Delays are not RabbitMQ's business: without plugins it has none that others could
+ * overtake, so the store keeps the time.
+ *
+ * <p>One connection puts in and another takes out: RabbitMQ stops reading from one that publishes
+ * while it is short of memory or disk, and what it hands out must be acknowledged then too. What
+ * was not acknowledged when a connection is lost goes to somebody else, who finds in the store
+ * whether it was sent.
+ */
+public final class RabbitNoticeQueue implements NoticeQueue {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RabbitNoticeQueue.class);
+  private static final String PREFIX = "kodama.push.";
+  private static final int MAX_BATCHES = 1_000;
+  private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration GRACE = Duration.ofSeconds(12);
+
+  private static final Map<String, Object> QUEUE =
+      Map.of(
+          "x-queue-type", "quorum",
+          "x-message-ttl", 60_000,
+          "x-max-length", MAX_BATCHES,
+          "x-overflow", "reject-publish",
+          "x-queue-leader-locator", "balanced");
+
+  private final BackgroundJob job = new BackgroundJob("push-sender");
+  private final Map<PushKind, Handler> handlers = new EnumMap<>(PushKind.class);
+  private final ExecutorService sending =
+      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("push-", 0).factory());
+  private final Duration confirmTimeout;
+  private final Link in;
+  private final Link out;
+  private final Reminder reminder = new Reminder();
+  private volatile boolean blocked;
+  private @Nullable Channel publishing;
+  private @Nullable Connection consuming;
+
+  /**
+   * @param urls the broker's nodes, tried in turn
+   * @param name what RabbitMQ shows this process as
+   */
+  public RabbitNoticeQueue(List<String> urls, String name) {
+    this(urls, name, CONFIRM_TIMEOUT);
+  }
+
+  RabbitNoticeQueue(List<String> urls, String name, Duration confirmTimeout) {
+    this.confirmTimeout = confirmTimeout;
+    this.in = new Link(urls, name + " push publishing", this::heedAlarms);
+    this.out = new Link(urls, name + " push reading", this::consumeAll);
+  }
+
+  private static String queue(PushKind kind) {
+    return PREFIX + kind.name().toLowerCase(Locale.ROOT);
+  }
+
+  private void heedAlarms(Connection made) {
+    blocked = false;
+    made.addBlockedListener(
+        reason -> {
+          blocked = true;
+          LOG.warn("RabbitMQ takes no notices for now, they wait in the store: {}", reason);
+        },
+        () -> blocked = false);
+  }
+
+  /**
+   * False at once while RabbitMQ is known to be short of memory or disk. A channel is kept when a
+   * confirm is late: what it was for may still come, and a connection that RabbitMQ does not read
+   * from cannot close one.
+   */
+  @Override
+  public synchronized boolean put(PushKind kind, List<Due> notices) throws InterruptedException {
+    if (blocked) {
+      return false;
+    }
+    try {
+      Channel channel = publishing();
+      channel.basicPublish("", queue(kind), true, null, NoticeCodec.encode(notices));
+      boolean kept = channel.waitForConfirms(confirmTimeout.toMillis());
+      reminder.reset();
+      return kept;
+    } catch (IOException | TimeoutException | ShutdownSignalException e) {
+      if (reminder.isDue()) {
+        LOG.warn("RabbitMQ does not take notices now: {}", e.toString());
+      }
+      return false;
+    }
+  }
+
+  private Channel publishing() throws IOException {
+    Channel channel = publishing;
+    if (channel == null || !channel.isOpen()) {
+      channel = in.channel();
+      for (PushKind kind : PushKind.values()) {
+        channel.queueDeclare(queue(kind), true, false, false, QUEUE);
+      }
+      channel.confirmSelect();
+      publishing = channel;
+    }
+    return channel;
+  }
+
+  @Override
+  public void open(PushKind kind, Handler handler) {
+    synchronized (handlers) {
+      handlers.put(kind, handler);
+      Connection connection = consuming;
+      if (connection != null) {
+        try {
+          consume(connection, kind, handler);
+        } catch (IOException | ShutdownSignalException e) {
+          LOG.debug("it will be consumed from when connected again", e);
+        }
+      }
+    }
+  }
+
+  private void consumeAll(Connection made) throws IOException {
+    synchronized (handlers) {
+      for (Map.Entry<PushKind, Handler> entry : handlers.entrySet()) {
+        consume(made, entry.getKey(), entry.getValue());
+      }
+      consuming = made;
+    }
+  }
+
+  private void consume(Connection connection, PushKind kind, Handler handler) throws IOException {
+    Channel channel = connection.createChannel();
+    if (channel == null) {
+      throw new IOException("RabbitMQ allows no more channels");
+    }
+    channel.queueDeclare(queue(kind), true, false, false, QUEUE);
+    channel.basicQos(BATCHES_AT_ONCE);
+    channel.basicConsume(
+        queue(kind),
+        false,
+        new DefaultConsumer(channel) {
+          @Override
+          public void handleDelivery(
+              String tag, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
+            try {
+              sending.execute(() -> send(channel, envelope.getDeliveryTag(), kind, body, handler));
+            } catch (RejectedExecutionException e) {
+              LOG.debug("closing: somebody else is given this batch", e);
+            }
+          }
+        });
+  }
+
+  /** Acknowledged whatever comes of it: what was not sent comes due again by the store. */
+  private void send(Channel channel, long delivery, PushKind kind, byte[] body, Handler handler) {
+    try {
+      try {
+        handler.send(NoticeCodec.decode(kind, body));
+      } catch (IOException | RuntimeException | Error e) {
+        job.failed(e); // the notifications come due again
+      }
+      channel.basicAck(delivery, false);
+    } catch (IOException | ShutdownSignalException e) {
+      LOG.debug("the connection was lost while notices were sent", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Whether it is connected now; for readiness. */
+  public boolean isReady() {
+    return in.isOpen() && out.isOpen();
+  }
+
+  @Override
+  public void close() {
+    sending.shutdown();
+    in.close();
+    try {
+      if (!sending.awaitTermination(GRACE.toMillis(), TimeUnit.MILLISECONDS)) {
+        sending.shutdownNow();
+      }
+    } catch (InterruptedException e) {
+      sending.shutdownNow();
+      Thread.currentThread().interrupt();
+    }
+    out.close();
+  }
+}

@@ -1,0 +1,5 @@
+/** Adapter: notices handed over through RabbitMQ, for a cluster. */
+@NullMarked
+package io.kodama.feature.notifications.push.rabbit;
+
+import org.jspecify.annotations.NullMarked;

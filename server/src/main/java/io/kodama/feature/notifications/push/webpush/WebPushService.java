@@ -1,0 +1,117 @@
+package io.kodama.feature.notifications.push.webpush;
+
+import io.kodama.feature.notifications.push.Notification;
+import io.kodama.feature.notifications.push.PushService;
+import io.kodama.feature.notifications.push.http.NotificationJson;
+import io.kodama.feature.notifications.store.DeviceStore.Subscription;
+import io.kodama.model.PushKind;
+import io.kodama.platform.config.Network;
+import io.kodama.platform.outbound.HttpService;
+import io.kodama.platform.outbound.PushOutcome;
+import io.kodama.platform.outbound.Reach;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.security.spec.InvalidKeySpecException;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+
+/** Browsers, each through the push service that it has named. */
+public final class WebPushService implements PushService {
+
+  /** Names get wrong addresses when a name server fails or filters, so the device is kept. */
+  private static final String REACH =
+      "a browser's push service is called at public addresses and with TLS only; if it is one of"
+          + " your own, add its address to push.private-networks";
+
+  private static final String IDENTITY =
+      "push.contact must be an address where you can be reached; a browser that asked for"
+          + " notifications before the database was replaced has to ask again";
+
+  private final HttpService http;
+  private final VapidKey key;
+  private final String contact;
+  private final Reach reach;
+  private final InstantSource clock;
+  private final Encryption encryption = new Encryption();
+
+  /**
+   * @param http becomes this service's to close
+   * @param contact a {@code mailto:} or {@code https:} URL of whoever runs this server
+   * @param networks addresses that may be called though they are not public
+   */
+  public WebPushService(
+      HttpService http, VapidKey key, String contact, List<Network> networks, InstantSource clock) {
+    this.http = http;
+    this.key = key;
+    this.contact = contact;
+    this.reach = new Reach(networks);
+    this.clock = clock;
+  }
+
+  @Override
+  public PushKind kind() {
+    return PushKind.WEBPUSH;
+  }
+
+  @Override
+  public String host(Subscription device) {
+    return URI.create(device.address()).getRawAuthority();
+  }
+
+  @Override
+  public PushOutcome send(Subscription device, Notification notification)
+      throws InterruptedException {
+    URI endpoint = URI.create(device.address());
+    try {
+      if (!reach.allows(endpoint)) {
+        return new PushOutcome.Foreign("not called: " + endpoint.getRawAuthority(), REACH);
+      }
+      HttpRequest request =
+          HttpRequest.newBuilder(endpoint)
+              .header("TTL", Long.toString(notification.lifetime().toSeconds()))
+              .header("Urgency", notification.urgent() ? "high" : "normal")
+              .header("Topic", notification.topic())
+              .header("Content-Encoding", "aes128gcm")
+              .header("Content-Type", "application/octet-stream")
+              .header("Authorization", key.authorization(endpoint, contact, clock.instant()))
+              .POST(BodyPublishers.ofByteArray(encrypted(device, notification)))
+              .build();
+      HttpResponse<String> answer = http.call(request);
+      return answer.statusCode() == 401 || answer.statusCode() == 403
+          ? new PushOutcome.Foreign(HttpService.why(answer), IDENTITY)
+          : HttpService.outcome(answer, clock.instant());
+    } catch (InvalidKeySpecException e) {
+      return new PushOutcome.Gone("its key is no key");
+    } catch (IOException e) {
+      return HttpService.outcome(e);
+    }
+  }
+
+  /** What the web app's service worker shows. */
+  private byte[] encrypted(Subscription device, Notification notification)
+      throws InvalidKeySpecException {
+    byte[] text =
+        NotificationJson.object(
+            json -> {
+              NotificationJson.writeFacts(json, notification);
+              json.writeStringField("title", notification.title());
+              json.writeStringField("body", notification.body());
+              json.writeStringField("topic", notification.topic());
+            });
+    return encryption.encrypt(text, bytes(device.publicKey()), bytes(device.secret()));
+  }
+
+  private static byte[] bytes(@org.jspecify.annotations.Nullable String base64) {
+    return Base64.getUrlDecoder().decode(Objects.requireNonNull(base64));
+  }
+
+  @Override
+  public void close() {
+    http.close();
+  }
+}

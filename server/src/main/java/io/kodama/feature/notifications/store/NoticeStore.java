@@ -1,0 +1,418 @@
+package io.kodama.feature.notifications.store;
+
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.Remote;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.feature.notifications.store.DeviceStore.Payload;
+import io.kodama.feature.notifications.store.DeviceStore.QuietHours;
+import io.kodama.feature.notifications.store.DeviceStore.Subscription;
+import io.kodama.model.DeviceId;
+import io.kodama.model.Mentions;
+import io.kodama.model.Message;
+import io.kodama.model.Notify;
+import io.kodama.model.PushKind;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What devices are still to be told, and when. Everything here follows from committed messages, so
+ * that nobody has to say anything for a notification to be due, and nobody can forget to.
+ *
+ * <p>Several servers may call at once. Work is taken for a time: who dies with it leaves it to
+ * others, who may then do it again.
+ */
+public final class NoticeStore {
+
+  private static final Sql CANDIDATES = Sql.of("notices", "push_candidates");
+  private static final Sql NEWEST = Sql.of("notices", "newest_messages");
+  private static final int NUMBER = Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS + 1;
+  private static final Sql FOLLOWERS = Sql.of("notices", "followers_of_threads");
+  private static final Sql KNOWN = Sql.of("notices", "known_names");
+  private static final Sql PUT_NOTICES = Sql.of("notices", "put_notices");
+  private static final Sql PUT_NAMINGS = Sql.of("notices", "put_namings");
+  private static final Sql DELETE_TOLD = Sql.of("notices", "delete_told_notices");
+  private static final Sql TAKE_DUE = Sql.of("notices", "take_due_notices");
+  private static final Sql CASES = Sql.of("notices", "find_notices");
+  private static final Sql UNREAD = Sql.of("notices", "unread_of_users");
+  private static final Sql SETTLE = Sql.of("notices", "settle_notices");
+
+  /** One order for all who write many: they cannot deadlock. */
+  private static final Comparator<Notice> IN_ORDER =
+      Comparator.comparing(Notice::roomId)
+          .thenComparing(Notice::userId)
+          .thenComparing(notice -> notice.deviceId().value());
+
+  private final PostgresDatabase database;
+
+  public NoticeStore(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  /**
+   * The devices of members who want to hear of these rooms, in an order that goes on after the last
+   * of the page before.
+   *
+   * @param after null for the first page
+   */
+  public List<Candidate> candidates(
+      Collection<RoomId> rooms, @Nullable Candidate after, Instant now, int limit) {
+    return database.autocommit(
+        "read who may be notified",
+        connection -> {
+          try (Query statement = CANDIDATES.on(connection)) {
+            long room = after == null ? 0 : after.roomId().value();
+            long user = after == null ? 0 : after.userId().value();
+            statement.set("now", now);
+            statement.setLongs("room_ids", rooms, RoomId::value);
+            statement.set("after_room", room);
+            statement.set("after_user", user);
+            statement.set("after_device", after == null ? "" : after.deviceId().value());
+            statement.set("limit", limit);
+            return statement.all(
+                row ->
+                    new Candidate(
+                        new RoomId(row.getLong(1)),
+                        new UserId(row.getLong(2)),
+                        new DeviceId(row.getString(3)),
+                        DeviceStore.kind(row.getString(4)),
+                        member(row, 5)));
+          }
+        });
+  }
+
+  private static Member member(ResultSet row, int column) throws SQLException {
+    return new Member(
+        row.getString(column),
+        DeviceStore.level(row.getString(column + 1)),
+        row.getLong(column + 2),
+        Rows.instant(row, column + 3));
+  }
+
+  /**
+   * The newest messages of each range, newest first, but for deleted and quiet ones; ranges without
+   * any are left out.
+   */
+  public Map<Range, List<Message>> newest(List<Range> ranges, int limitEach) {
+    Remote remote = database.remote();
+    if (remote != null) {
+      return new RemoteNotices(database, remote.rows()).newest(ranges, limitEach);
+    }
+    return database.autocommit(
+        "read the newest messages of " + ranges.size() + " ranges",
+        connection -> {
+          try (Query statement = NEWEST.on(connection)) {
+            statement.setLongs("room_ids", ranges, r -> r.roomId().value());
+            statement.setLongs("after_seqs", ranges, Range::afterSeq);
+            statement.setLongs("to_seqs", ranges, Range::toSeq);
+            statement.set("limit_each", limitEach);
+            Map<Range, List<Message>> newest = new HashMap<>();
+            statement.all(
+                row ->
+                    newest
+                        .computeIfAbsent(ranges.get(row.getInt(NUMBER) - 1), _ -> new ArrayList<>())
+                        .add(Rows.changedMessage(row)));
+            return newest;
+          }
+        });
+  }
+
+  /** Those of the names that mean somebody in their rooms. */
+  public Set<Name> known(Set<Name> names) {
+    List<Name> asked = List.copyOf(names);
+    return database.autocommit(
+        "look up " + names.size() + " names",
+        connection -> {
+          try (Query statement = KNOWN.on(connection)) {
+            statement.setLongs("room_ids", asked, name -> name.roomId().value());
+            statement.setLongs("writer_ids", asked, name -> name.writer().value());
+            statement.setTexts("names", asked, Name::name);
+            return new HashSet<>(statement.all(row -> asked.get(row.getInt(1) - 1)));
+          }
+        });
+  }
+
+  /** Who follows each thread, and up to which answer they have read it. */
+  public Map<Discussion, Map<UserId, Long>> followers(Collection<Discussion> threads) {
+    return database.autocommit(
+        "read who follows " + threads.size() + " threads",
+        connection -> {
+          try (Query statement = FOLLOWERS.on(connection)) {
+            statement.setLongs("room_ids", threads, thread -> thread.roomId().value());
+            statement.setLongs("thread_seqs", threads, Discussion::seq);
+            Map<Discussion, Map<UserId, Long>> followers = new HashMap<>();
+            statement.all(
+                row ->
+                    followers
+                        .computeIfAbsent(
+                            new Discussion(new RoomId(row.getLong(1)), row.getLong(2)),
+                            _ -> new HashMap<>())
+                        .put(new UserId(row.getLong(3)), row.getLong(4)));
+            return followers;
+          }
+        });
+  }
+
+  /**
+   * Makes notices, or lets those that stand tell of newer messages too. All or nothing. What was
+   * put before changes nothing, until the {@link Follower} has moved on in its room.
+   */
+  public void put(List<Notice> notices) {
+    if (notices.isEmpty()) {
+      return;
+    }
+    List<Notice> ordered = new ArrayList<>(notices);
+    ordered.sort(IN_ORDER);
+    database.autocommit(
+        "put " + notices.size() + " notices",
+        connection -> {
+          try (Query statement = PUT_NOTICES.on(connection)) {
+            statement.setLongs("room_ids", ordered, n -> n.roomId().value());
+            statement.setLongs("user_ids", ordered, n -> n.userId().value());
+            statement.setTexts("device_ids", ordered, n -> n.deviceId().value());
+            statement.setLongs("newest_seqs", ordered, Notice::newestSeq);
+            statement.setTimes("since", ordered, Notice::since);
+            return statement.update();
+          }
+        });
+  }
+
+  /**
+   * Makes notices for members whom edits of decided messages name, and who were not named before.
+   * All or nothing.
+   */
+  public void putNamings(Collection<Edits> edits, Instant now) {
+    if (edits.isEmpty()) {
+      return;
+    }
+    database.autocommit(
+        "look whom edits name in " + edits.size() + " rooms",
+        connection -> {
+          try (Query statement = PUT_NAMINGS.on(connection)) {
+            statement.set("now", now);
+            statement.setLongs("room_ids", edits, e -> e.roomId().value());
+            statement.setLongs("decided_seqs", edits, Edits::decidedSeq);
+            statement.setLongs("after_revs", edits, Edits::afterRev);
+            statement.setLongs("to_revs", edits, Edits::toRev);
+            return statement.update();
+          }
+        });
+  }
+
+  /** Takes notices that are due, those first that have waited longest. */
+  public List<Due> takeDue(Instant now, Instant until, int limit) {
+    return database.transact(
+        "take due notices",
+        connection -> {
+          try (Query statement = DELETE_TOLD.on(connection)) {
+            statement.set("now", now);
+            statement.update();
+          }
+          try (Query statement = TAKE_DUE.on(connection)) {
+            statement.set("now", now);
+            statement.set("limit", limit);
+            statement.set("until", until);
+            return statement.all(
+                row ->
+                    new Due(
+                        new RoomId(row.getLong(1)),
+                        new UserId(row.getLong(2)),
+                        new DeviceId(row.getString(3)),
+                        DeviceStore.kind(row.getString(4)),
+                        until));
+          }
+        });
+  }
+
+  /**
+   * Everything about notices that are still the caller's. Left out is what nobody is to be told any
+   * more: the device or the member is gone, or wants to hear nothing.
+   */
+  public List<Case> cases(Collection<Due> taken, Instant now) {
+    return database.autocommit(
+        "read " + taken.size() + " notices",
+        connection -> {
+          try (Query statement = CASES.on(connection)) {
+            statement.set("now", now);
+            statement.setLongs("room_ids", taken, d -> d.roomId().value());
+            statement.setLongs("user_ids", taken, d -> d.userId().value());
+            statement.setTexts("device_ids", taken, d -> d.deviceId().value());
+            statement.setTimes("until", taken, Due::until);
+            return statement.all(NoticeStore::noticeCase);
+          }
+        });
+  }
+
+  private static Case noticeCase(ResultSet row) throws SQLException {
+    Subscription subscription =
+        new Subscription(
+            DeviceStore.kind(row.getString(5)),
+            row.getString(6),
+            row.getString(7),
+            row.getString(8),
+            row.getString(9),
+            Payload.valueOf(row.getString(22).toUpperCase(Locale.ROOT)));
+    return new Case(
+        new Due(
+            new RoomId(row.getLong(1)),
+            new UserId(row.getLong(2)),
+            new DeviceId(row.getString(3)),
+            subscription.kind(),
+            Rows.instant(row, 4)),
+        subscription,
+        row.getBoolean(10),
+        row.getString(11),
+        member(row, 12),
+        DeviceStore.quietHours(row, 16, 24),
+        row.getLong(19),
+        Rows.instant(row, 20),
+        row.getInt(21),
+        Rows.longOrNull(row, 23));
+  }
+
+  /**
+   * How many messages of others that count as unread people have not read, by room: in those last
+   * active of the rooms that they want to hear all of, up to 100 in each.
+   *
+   * @param notBefore older messages are no news
+   */
+  public Map<UserId, Map<RoomId, Integer>> unread(
+      Collection<UserId> users, Instant now, Instant notBefore) {
+    Remote remote = database.remote();
+    if (remote != null) {
+      return new RemoteNotices(database, remote.rows()).unread(users, now, notBefore);
+    }
+    return database.autocommit(
+        "count what " + users.size() + " users have not read",
+        connection -> {
+          try (Query statement = UNREAD.on(connection)) {
+            statement.setLongs("user_ids", users, UserId::value);
+            statement.set("now", now);
+            statement.set("not_before", notBefore);
+            Map<UserId, Map<RoomId, Integer>> unread = new HashMap<>();
+            statement.all(
+                row ->
+                    unread
+                        .computeIfAbsent(new UserId(row.getLong(1)), _ -> new HashMap<>())
+                        .put(new RoomId(row.getLong(2)), row.getInt(3)));
+            return unread;
+          }
+        });
+  }
+
+  /** Gives notices back, as far as they are still the caller's. */
+  public void settle(Collection<Settled> notices, Instant now) {
+    if (notices.isEmpty()) {
+      return;
+    }
+    database.autocommit(
+        "settle " + notices.size() + " notices",
+        connection -> {
+          try (Query statement = SETTLE.on(connection)) {
+            statement.set("now", now);
+            statement.setLongs("room_ids", notices, s -> s.due().roomId().value());
+            statement.setLongs("user_ids", notices, s -> s.due().userId().value());
+            statement.setTexts("device_ids", notices, s -> s.due().deviceId().value());
+            statement.setTimes("until", notices, s -> s.due().until());
+            statement.setLongs("told_seqs", notices, Settled::toldSeq);
+            statement.setTimes("due_at", notices, Settled::dueAt);
+            statement.setLongs("attempts", notices, s -> (long) s.attempts());
+            return statement.update();
+          }
+        });
+  }
+
+  /**
+   * What a message may call a member of its room.
+   *
+   * @param writer whose message it is: not everybody may name {@linkplain Mentions#ALL all} of many
+   * @param name in lower case
+   */
+  public record Name(RoomId roomId, UserId writer, String name) {}
+
+  /**
+   * @param seq of the message that begins it
+   */
+  public record Discussion(RoomId roomId, long seq) {}
+
+  /**
+   * Changes of a room's messages after one {@code rev}, up to another.
+   *
+   * @param decidedSeq up to which message it is decided who hears of it
+   */
+  public record Edits(RoomId roomId, long decidedSeq, long afterRev, long toRev) {}
+
+  /** Messages after one {@code seq}, up to another. */
+  public record Range(RoomId roomId, long afterSeq, long toSeq) {}
+
+  /** A member's device. */
+  public record Candidate(
+      RoomId roomId, UserId userId, DeviceId deviceId, PushKind kind, Member member) {}
+
+  /**
+   * What decides whether a message is worth telling somebody.
+   *
+   * @param name the user's name in lower case, by which messages mention people
+   * @param readSeq how far the user has read; what was marked unread since is no news
+   * @param level in a direct room never {@link Notify#MENTIONS}: all of it is addressed
+   */
+  public record Member(String name, Notify level, long readSeq, Instant joinedAt) {}
+
+  /**
+   * @param newestSeq the newest message worth telling
+   * @param since when the oldest one was accepted
+   */
+  public record Notice(
+      RoomId roomId, UserId userId, DeviceId deviceId, long newestSeq, Instant since) {}
+
+  /**
+   * A notice that was taken.
+   *
+   * @param until when others may take it; together with the rest it says whose it is
+   */
+  public record Due(
+      RoomId roomId, UserId userId, DeviceId deviceId, PushKind kind, Instant until) {}
+
+  /**
+   * @param roomName null for a direct room and a group without name
+   * @param attempts how often a service did not take it
+   * @param namedSeq a message that names the user since it was edited; null for none
+   */
+  public record Case(
+      Due due,
+      Subscription subscription,
+      boolean direct,
+      @Nullable String roomName,
+      Member member,
+      @Nullable QuietHours quiet,
+      long newestSeq,
+      Instant since,
+      int attempts,
+      @Nullable Long namedSeq) {}
+
+  /**
+   * @param toldSeq up to which message nothing more is to be said: 0 when nothing was said, {@link
+   *     #ALL} for whatever there is
+   * @param dueAt when to look at it again
+   * @param attempts how often a service did not take it; {@link #AS_BEFORE} when none was asked
+   */
+  public record Settled(Due due, long toldSeq, Instant dueAt, int attempts) {
+
+    public static final long ALL = -1;
+    public static final int AS_BEFORE = -1;
+  }
+}

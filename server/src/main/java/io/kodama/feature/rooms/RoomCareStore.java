@@ -1,0 +1,299 @@
+package io.kodama.feature.rooms;
+
+import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.room.MembershipChange;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.attachments.FileFigureStore.Figures;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Keyset;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.SearchKey;
+import io.kodama.platform.db.Slice;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.UnknownCursorException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Channels and groups as their owners and administrators look after them: who owns them and whether
+ * people write there, never what was said. Direct rooms are in none of the answers. Each changing
+ * call is one transaction.
+ */
+public final class RoomCareStore {
+
+  private static final Sql LIST = Sql.of("room_care", "list_rooms");
+  private static final Sql LARGEST = Sql.of("room_care", "largest_rooms");
+  private static final Sql FIND = Sql.of("room_care", "find_room");
+  private static final Sql SUCCESSORS = Sql.of("room_care", "successors");
+  private static final Sql IS_LEFT = Sql.of("room_care", "is_left");
+  private static final Sql HEIR = Sql.of("room_care", "heir");
+  private static final Sql END_OWNERSHIP = Sql.of("room_care", "end_ownership");
+  private static final Sql OWN = Sql.of("room_care", "own");
+  private static final Sql ARCHIVE = Sql.of("room_care", "archive_room");
+
+  private final PostgresDatabase database;
+
+  public RoomCareStore(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  /**
+   * Rooms with a text anywhere in their name, however it is written; all for an empty text.
+   *
+   * @throws UnknownCursorException when the cursor is none that an earlier page gave out
+   */
+  public Slice<Kept> page(
+      String part, State state, Order order, @Nullable String cursor, int limit) {
+    return switch (order) {
+      case NEWEST -> newest(part, state, cursor, limit);
+      case LARGEST -> largest(part, state, cursor, limit);
+    };
+  }
+
+  private Slice<Kept> largest(String part, State state, @Nullable String cursor, int limit) {
+    String[] last = cursor == null ? new String[0] : cursor.split("-", -1);
+    if (cursor != null && last.length != 2) {
+      throw new UnknownCursorException();
+    }
+    long beforeBytes = Keyset.before(cursor == null ? null : last[0]) - 1;
+    long before = Keyset.before(cursor == null ? null : last[1]);
+    List<Kept> rows =
+        database.read(
+            "list the largest rooms",
+            connection -> {
+              try (Query statement = LARGEST.on(connection)) {
+                statement.set("before_bytes", beforeBytes);
+                statement.set("before", before);
+                statement.set("part", SearchKey.part(part));
+                statement.set("state", Rows.word(state));
+                statement.set("limit", limit + 1);
+                return statement.all(RoomCareStore::kept);
+              }
+            });
+    if (rows.size() <= limit) {
+      return new Slice<>(rows, null);
+    }
+    List<Kept> page = List.copyOf(rows.subList(0, limit));
+    Kept end = page.getLast();
+    return new Slice<>(page, (end.files().bytes() + 1) + "-" + end.room().roomId());
+  }
+
+  private Slice<Kept> newest(String part, State state, @Nullable String cursor, int limit) {
+    long before = Keyset.before(cursor);
+    return Keyset.slice(
+        database.read(
+            "list rooms",
+            connection -> {
+              try (Query statement = LIST.on(connection)) {
+                statement.set("before", before);
+                statement.set("part", SearchKey.part(part));
+                statement.set("state", Rows.word(state));
+                statement.set("limit", limit + 1);
+                return statement.all(RoomCareStore::kept);
+              }
+            }),
+        limit,
+        kept -> kept.room().roomId().value());
+  }
+
+  public Optional<Kept> find(RoomId room) {
+    return database.autocommit("find room", connection -> find(connection, room));
+  }
+
+  private static Optional<Kept> find(Connection connection, RoomId room) throws SQLException {
+    try (Query statement = FIND.on(connection)) {
+      statement.set("room_id", room.value());
+      return statement.one(RoomCareStore::kept);
+    }
+  }
+
+  private static Kept kept(ResultSet row) throws SQLException {
+    Long owner = Rows.longOrNull(row, 11);
+    return new Kept(
+        Rows.room(row),
+        Rows.instantOrNull(row, 9),
+        Rows.instantOrNull(row, 10),
+        owner == null ? null : new Owner(Rows.user(row, 10), row.getBoolean(16)),
+        new Figures(row.getLong(17), row.getLong(18)));
+  }
+
+  /**
+   * Who can be given a room: its members with a text anywhere in their names, admins first.
+   *
+   * @return empty when nobody is left in it: then anybody can
+   */
+  public Optional<List<User>> successors(RoomId room, String part, int limit) {
+    return database.autocommit(
+        "list who can own room " + room,
+        connection -> {
+          if (!isLeft(connection, room)) {
+            return Optional.empty();
+          }
+          try (Query statement = SUCCESSORS.on(connection)) {
+            statement.set("room_id", room.value());
+            statement.set("part", SearchKey.part(part));
+            statement.set("limit", limit);
+            return Optional.of(statement.all(Rows::user));
+          }
+        });
+  }
+
+  private static boolean isLeft(Connection connection, RoomId room) throws SQLException {
+    try (Query statement = IS_LEFT.on(connection)) {
+      statement.set("room_id", room.value());
+      return statement.one(row -> row.getBoolean(1)).orElseThrow();
+    }
+  }
+
+  private record Heir(boolean isMember, boolean isOwner, boolean isBot) {}
+
+  /** Gives a room to somebody; who owned it becomes one of its admins. */
+  public HandedOver handOver(RoomId room, UserId to, Actor by, Instant now) {
+    return database.transact(
+        "hand over room " + room,
+        connection -> {
+          MembershipChange place = new MembershipChange(connection, room, to);
+          Optional<Kept> found = find(connection, room);
+          Optional<Heir> heir = heir(connection, room, to);
+          if (found.isEmpty()) {
+            return new HandedOver.UnknownRoom();
+          }
+          if (heir.isEmpty()) {
+            return new HandedOver.UnknownUser();
+          }
+          if (heir.get().isBot()) {
+            return new HandedOver.IsBot();
+          }
+          if (heir.get().isOwner()) {
+            return new HandedOver.Unchanged();
+          }
+          boolean joins = !heir.get().isMember();
+          if (joins && isLeft(connection, room)) {
+            return new HandedOver.NotMember();
+          }
+          if (joins) {
+            place.join(Objects.requireNonNullElse(by.userId(), to), now);
+          }
+          new AuditLog(connection, by, now)
+              .add(
+                  Action.ROOM_HANDED_OVER,
+                  to.toString(),
+                  "%s (%s)".formatted(found.get().room().name(), room));
+          return new HandedOver.Done(succeed(connection, room, to), joins);
+        });
+  }
+
+  private static Optional<Heir> heir(Connection connection, RoomId room, UserId user)
+      throws SQLException {
+    try (Query statement = HEIR.on(connection)) {
+      statement.set("room_id", room.value());
+      statement.set("user_id", user.value());
+      return statement.one(
+          row -> new Heir(row.getBoolean(1), row.getBoolean(2), row.getBoolean(3)));
+    }
+  }
+
+  /** Returns who owned the room before. */
+  private static Optional<UserId> succeed(Connection connection, RoomId room, UserId user)
+      throws SQLException {
+    Optional<UserId> before;
+    try (Query statement = END_OWNERSHIP.on(connection)) {
+      statement.set("room_id", room.value());
+      before = statement.one(row -> new UserId(row.getLong(1)));
+    }
+    try (Query statement = OWN.on(connection)) {
+      statement.set("room_id", room.value());
+      statement.set("user_id", user.value());
+      statement.update();
+    }
+    return before;
+  }
+
+  /** Ends writing in a room, or brings it back; returns whether that is a change. */
+  public boolean archive(RoomId room, boolean archived, Actor by, Instant now) {
+    return database.transact(
+        "archive room " + room,
+        connection -> {
+          try (Query statement = ARCHIVE.on(connection)) {
+            statement.set("archived", archived);
+            statement.set("now", now);
+            statement.set("room_id", room.value());
+            Optional<String> name = statement.one(row -> row.getString(1));
+            if (name.isEmpty()) {
+              return false;
+            }
+            Action action = archived ? Action.ROOM_ARCHIVED : Action.ROOM_RESTORED;
+            new AuditLog(connection, by, now).add(action, room.toString(), name.get());
+            return true;
+          }
+        });
+  }
+
+  /** Which rooms are wanted. */
+  public enum State {
+    ANY,
+    /** People write there. */
+    LIVE,
+    ARCHIVED,
+    /** Nobody owns it, or somebody who is deactivated. */
+    OWNERLESS
+  }
+
+  /** Which rooms come first. */
+  public enum Order {
+    NEWEST,
+    /** Those whose files take most room. */
+    LARGEST
+  }
+
+  /**
+   * A room.
+   *
+   * @param lastMessageAt null when there was no message
+   * @param archivedAt null when people write there
+   * @param files how much room its files take, as of a few seconds ago
+   */
+  public record Kept(
+      Room room,
+      @Nullable Instant lastMessageAt,
+      @Nullable Instant archivedAt,
+      @Nullable Owner owner,
+      Figures files) {}
+
+  public record Owner(User user, boolean deactivated) {}
+
+  /** What came of {@link #handOver}. */
+  public sealed interface HandedOver {
+
+    /**
+     * @param before who owned the room, when somebody did
+     * @param joined whether the new owner was no member
+     */
+    record Done(Optional<UserId> before, boolean joined) implements HandedOver {}
+
+    record Unchanged() implements HandedOver {}
+
+    /** Only somebody who is in the room can be given it, as long as there is one. */
+    record NotMember() implements HandedOver {}
+
+    /** Bots and the accounts of webhooks cannot own a room. */
+    record IsBot() implements HandedOver {}
+
+    /** No such user, or one who is deactivated. */
+    record UnknownUser() implements HandedOver {}
+
+    record UnknownRoom() implements HandedOver {}
+  }
+}

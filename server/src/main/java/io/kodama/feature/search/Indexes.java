@@ -1,0 +1,147 @@
+package io.kodama.feature.search;
+
+import io.kodama.feature.search.index.IndexShelf;
+import io.kodama.feature.search.index.SearchIndex;
+import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.telemetry.Metrics;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This server's index, and its next edition while somebody has it built anew: the old one answers,
+ * and takes in what is new, until the other has everything too.
+ */
+public final class Indexes implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Indexes.class);
+
+  /** Also the time that a search has to end in an index that is replaced. */
+  private static final Duration PERIOD = Duration.ofSeconds(5);
+
+  private enum Purpose {
+    SEARCH
+  }
+
+  /** An edition with the one who fills it. */
+  private record Edition(long number, SearchIndex index, Indexer indexer) {
+
+    void close() {
+      indexer.close();
+      try {
+        index.close();
+      } catch (IOException e) {
+        LOG.warn("the search index was not closed well: {}", e.toString());
+      }
+    }
+  }
+
+  private final IndexShelf shelf;
+  private final SearchStore store;
+  private final PeriodicTask watching = new PeriodicTask("search editions", PERIOD, this::watch);
+  private volatile Edition answering;
+  private volatile @Nullable Edition next;
+  private @Nullable Edition replaced;
+  private boolean isClosed;
+
+  private Indexes(IndexShelf shelf, SearchStore store, Edition answering) {
+    this.shelf = shelf;
+    this.store = store;
+    this.answering = answering;
+  }
+
+  /**
+   * Opens the index and begins to fill it.
+   *
+   * @throws IOException when the place for it cannot be used
+   */
+  public static Indexes open(IndexShelf shelf, SearchStore store, Metrics metrics)
+      throws IOException {
+    List<Long> there = shelf.editions();
+    long first = there.isEmpty() ? store.edition() : there.getFirst();
+    Indexes indexes = new Indexes(shelf, store, begin(shelf, store, first));
+    metrics.follower(Purpose.SEARCH, indexes, all -> all.answering.indexer().left());
+    metrics.searchIndex(
+        indexes, all -> all.answering.index().messages(), all -> all.answering.index().bytes());
+    indexes.watching.start();
+    return indexes;
+  }
+
+  private static Edition begin(IndexShelf shelf, SearchStore store, long number)
+      throws IOException {
+    SearchIndex index = shelf.open(number);
+    Indexer indexer = new Indexer(store, index);
+    indexer.start();
+    return new Edition(number, index, indexer);
+  }
+
+  /**
+   * The index to query during the next few seconds.
+   *
+   * @param isComplete false until it has caught up with the store for the first time since the
+   *     start, and while it has the format of an earlier release
+   */
+  public record Answering(SearchIndex index, boolean isComplete) {}
+
+  /** Returns the index to query. Any thread. */
+  public Answering answering() {
+    Edition now = answering;
+    Edition coming = next;
+    boolean isOutdated = now.number() < 0;
+    if (isOutdated && coming != null) {
+      coming.indexer().prioritize();
+    }
+    now.indexer().searched();
+    return new Answering(now.index(), !isOutdated && now.indexer().hasCaughtUp());
+  }
+
+  /** Starts, promotes or removes an edition as needed. */
+  synchronized void watch() {
+    if (isClosed) {
+      return;
+    }
+    try {
+      if (!answering.index().isOpen()) {
+        LOG.warn("the search index could not be written, and is opened anew");
+        answering.close();
+        answering = begin(shelf, store, answering.number());
+      }
+      Edition old = replaced;
+      if (old != null) {
+        replaced = null;
+        old.close();
+        shelf.remove(old.number());
+      }
+      Edition coming = next;
+      if (coming == null) {
+        long wanted = store.edition();
+        if (wanted > answering.number()) {
+          LOG.info("the search index is built anew");
+          next = begin(shelf, store, wanted);
+        }
+      } else if (coming.indexer().hasCaughtUp()) {
+        LOG.info("the new search index answers: {} messages", coming.index().messages());
+        replaced = answering;
+        answering = coming;
+        next = null;
+      }
+    } catch (IOException e) {
+      watching.failed(e);
+    }
+  }
+
+  /** Keeps what the indexes have. */
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    watching.close();
+    for (Edition edition : new Edition[] {next, replaced, answering}) {
+      if (edition != null) {
+        edition.close();
+      }
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package io.kodama.feature.search.index;
+
+import io.kodama.model.FoldedText;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Days as people write them. */
+final class Days {
+
+  private static final Pattern WITH_YEAR =
+      Pattern.compile("(\\d{4})(?:[-/.]|年)(\\d{1,2})(?:[-/.]|月)(\\d{1,2})日?");
+
+  private static final Pattern MONTH = Pattern.compile("(\\d{4})(?:[-/.]|年)(\\d{1,2})月?");
+  private static final Pattern WITHOUT_YEAR = Pattern.compile("(\\d{1,2})(?:[-/.]|月)(\\d{1,2})日?");
+
+  private static final Map<String, Integer> AGO =
+      Map.of(
+          "today",
+          0,
+          "yesterday",
+          1,
+          "今日",
+          0,
+          "本日",
+          0,
+          "昨日",
+          1,
+          "きのう",
+          1,
+          "きょう",
+          0,
+          "一昨日",
+          2,
+          "おととい",
+          2);
+
+  private Days() {}
+
+  /**
+   * The day that somebody means, if it is one. Without a year it is the last such day; a month
+   * alone means its first.
+   */
+  static Optional<LocalDate> read(String text, LocalDate today) {
+    String day = FoldedText.of(text).text().strip();
+    Integer ago = AGO.get(day);
+    if (ago != null) {
+      return Optional.of(today.minusDays(ago));
+    }
+    try {
+      Matcher full = WITH_YEAR.matcher(day);
+      if (full.matches()) {
+        return Optional.of(LocalDate.of(number(full, 1), number(full, 2), number(full, 3)));
+      }
+      Matcher month = MONTH.matcher(day);
+      if (month.matches()) {
+        return Optional.of(LocalDate.of(number(month, 1), number(month, 2), 1));
+      }
+      Matcher brief = WITHOUT_YEAR.matcher(day);
+      return brief.matches()
+          ? Optional.of(last(number(brief, 1), number(brief, 2), today))
+          : Optional.empty();
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** The 29th of February is years ago, most of the time. */
+  private static LocalDate last(int month, int day, LocalDate today) {
+    for (int year = today.getYear(); year > today.getYear() - 9; year--) {
+      if (day <= LocalDate.of(year, month, 1).lengthOfMonth()) {
+        LocalDate then = LocalDate.of(year, month, day);
+        if (!then.isAfter(today)) {
+          return then;
+        }
+      }
+    }
+    return LocalDate.of(today.getYear(), month, day); // no such day: said by the exception
+  }
+
+  private static int number(Matcher matcher, int group) {
+    return Integer.parseInt(matcher.group(group));
+  }
+}

@@ -1,0 +1,95 @@
+package io.kodama.feature.search.index;
+
+import io.kodama.model.FoldedText;
+import io.kodama.model.FoldedText.Span;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Text that a message must contain. Immutable.
+ *
+ * @param text as it was typed; without the punctuation at its ends unless it is {@link
+ *     Mode#VERBATIM}
+ */
+public record Phrase(String text, Mode mode) {
+
+  /** How a phrase is compared. Width, case and the number of spaces never matter. */
+  public enum Mode {
+    /** From the start of a word or of a part of an identifier; ignores accents and kana type. */
+    WORD,
+    /** Whole words only; accents and kana type matter. */
+    QUOTED,
+    /** Pasted text: starts like a {@link #WORD}, but accents and kana type matter. */
+    VERBATIM
+  }
+
+  public Phrase(String text, boolean quoted) {
+    this(text, quoted ? Mode.QUOTED : Mode.WORD);
+  }
+
+  /** A text that phrases are looked for in, folded once. Not thread-safe. */
+  public static final class Said {
+
+    private final String original;
+    private final FoldedText folded;
+    private @Nullable FoldedText literal;
+    private @Nullable WordParts parts;
+
+    public Said(String text) {
+      this.original = text;
+      this.folded = FoldedText.of(text);
+    }
+
+    private FoldedText literal() {
+      if (literal == null) {
+        literal = FoldedText.literally(original);
+      }
+      return literal;
+    }
+
+    private WordParts parts() {
+      if (parts == null) {
+        parts = new WordParts(original);
+      }
+      return parts;
+    }
+  }
+
+  /** Returns its matches in a text, in ascending order. */
+  public List<Span> in(Said said) {
+    FoldedText whole = mode == Mode.WORD ? said.folded : said.literal();
+    String wanted =
+        (mode == Mode.WORD ? FoldedText.of(text) : FoldedText.literally(text)).text().strip();
+    String there = whole.text();
+    List<Span> spans = new ArrayList<>();
+    if (wanted.isEmpty()) {
+      return spans;
+    }
+    int at = there.indexOf(wanted);
+    while (at >= 0) {
+      int end = at + wanted.length();
+      boolean found =
+          mode == Mode.QUOTED
+              ? !isInsideWord(there, at) && !isInsideWord(there, end)
+              : !isHyphen(there, at)
+                  && (!isInsideWord(there, at) || said.parts().startsAt(whole, at));
+      if (found) {
+        spans.add(whole.origin(at, end));
+      }
+      at = there.indexOf(wanted, found ? end : at + 1);
+    }
+    return spans;
+  }
+
+  private static boolean isInsideWord(String text, int at) {
+    return at < text.length()
+        && Letters.isOfWord(text.codePointAt(at))
+        && Letters.followsWord(text, at);
+  }
+
+  /** The query {@code -mail} excludes {@code e-mail}; it is not a quotation from it. */
+  private static boolean isHyphen(String text, int at) {
+    return text.charAt(at) == '-' && Letters.followsWord(text, at);
+  }
+}

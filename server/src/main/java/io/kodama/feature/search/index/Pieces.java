@@ -1,0 +1,76 @@
+package io.kodama.feature.search.index;
+
+import io.kodama.model.FoldedText;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Splits a text into what the index stores, folded and in order: words, and runs of letters of
+ * scripts without spaces. Thread-safe.
+ */
+public final class Pieces {
+
+  private Pieces() {}
+
+  /**
+   * A word, or a run of letters of a script without spaces.
+   *
+   * @param isClose whether it is such a run, which matches at any offset
+   * @param followsOperator whether the punctuation before it would be an exclusion or a filter in a
+   *     query, as in {@code rm -rf} or {@code from:ann}
+   * @param parts the offsets in {@code text} at which the later parts of an identifier start
+   */
+  public record Piece(String text, boolean isClose, boolean followsOperator, List<Integer> parts) {}
+
+  public static List<Piece> of(String original) {
+    FoldedText folded = FoldedText.of(original);
+    WordParts wordParts = new WordParts(original);
+    String text = folded.text();
+    List<Piece> pieces = new ArrayList<>();
+    boolean followsOperator = false;
+    int end = 0;
+    while (end < text.length()) {
+      int start = end;
+      Kind kind = Kind.of(text.codePointAt(start));
+      List<Integer> parts = new ArrayList<>();
+      do {
+        if (kind == Kind.WORD && end > start && wordParts.startsAt(folded, end)) {
+          parts.add(end - start);
+        }
+        end += Character.charCount(text.codePointAt(end));
+      } while (end < text.length() && Kind.of(text.codePointAt(end)) == kind);
+      if (kind == Kind.GAP) {
+        followsOperator = hasOperator(text, start, end);
+      } else {
+        pieces.add(
+            new Piece(text.substring(start, end), kind == Kind.CLOSE, followsOperator, parts));
+        followsOperator = false;
+      }
+    }
+    return pieces;
+  }
+
+  private static boolean hasOperator(String text, int start, int end) {
+    for (int i = start; i < end && i + 1 < text.length(); i++) {
+      boolean isSign =
+          text.charAt(i) == ':' || (text.charAt(i) == '-' && !Letters.followsWord(text, i));
+      if (isSign && text.charAt(i + 1) != ' ') {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private enum Kind {
+    GAP,
+    WORD,
+    CLOSE;
+
+    static Kind of(int c) {
+      if (Letters.isClose(c)) {
+        return CLOSE;
+      }
+      return Letters.isOfWord(c) ? WORD : GAP;
+    }
+  }
+}

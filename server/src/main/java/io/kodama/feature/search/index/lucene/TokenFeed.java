@@ -1,0 +1,33 @@
+package io.kodama.feature.search.index.lucene;
+
+import io.kodama.feature.search.index.lucene.Tokens.Token;
+import java.util.Iterator;
+import java.util.List;
+import org.apache.lucene.analysis.TokenStream;
+import org.apache.lucene.analysis.tokenattributes.CharTermAttribute;
+import org.apache.lucene.analysis.tokenattributes.PositionIncrementAttribute;
+
+/** Hands tokens to Lucene. Used again for each document. One thread. */
+final class TokenFeed extends TokenStream {
+
+  private final CharTermAttribute term = addAttribute(CharTermAttribute.class);
+  private final PositionIncrementAttribute place = addAttribute(PositionIncrementAttribute.class);
+  private Iterator<Token> tokens = List.<Token>of().iterator();
+
+  TokenFeed with(List<Token> next) {
+    tokens = next.iterator();
+    return this;
+  }
+
+  @Override
+  public boolean incrementToken() {
+    if (!tokens.hasNext()) {
+      return false;
+    }
+    Token token = tokens.next();
+    clearAttributes();
+    term.setEmpty().append(token.text());
+    place.setPositionIncrement(token.step());
+    return true;
+  }
+}

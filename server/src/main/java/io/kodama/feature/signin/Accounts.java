@@ -1,0 +1,342 @@
+package io.kodama.feature.signin;
+
+import io.kodama.app.AuthStores;
+import io.kodama.core.auth.AccessTokens;
+import io.kodama.core.auth.AccountRules;
+import io.kodama.core.auth.Origin;
+import io.kodama.core.auth.Secrets;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.Credential;
+import io.kodama.core.store.TokenHash;
+import io.kodama.core.user.TokenStore;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserStore.Credentials;
+import io.kodama.core.user.UserStore.NewUser;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.signin.Admission.Outcome;
+import io.kodama.feature.signin.passkey.PasskeyStore.NewPasskey;
+import io.kodama.feature.signin.password.PasswordHasher;
+import io.kodama.feature.signin.password.Passwords;
+import io.kodama.feature.signin.password.Passwords.Choice;
+import io.kodama.feature.signin.password.ResetStore;
+import io.kodama.feature.signin.session.Grant;
+import io.kodama.feature.signin.session.SignIns;
+import io.kodama.feature.signin.twofactor.SecondSteps;
+import io.kodama.model.DeviceId;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.config.AuthConfig;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * Signing up, in, on and out. Names and passwords given here have passed {@link AccountRules}.
+ * Thread-safe; blocks; virtual threads only.
+ */
+public final class Accounts {
+
+  private final UserStore users;
+  private final TokenStore tokens;
+  private final ResetStore resets;
+  private final AccessTokens accessTokens;
+  private final Passwords passwords;
+  private final SignIns signIns;
+  private final SecondSteps secondSteps;
+  private final LongSupplier ids;
+  private final InstantSource clock;
+
+  /**
+   * @param ids new ids, unique in the system; of users and of families of refresh tokens
+   */
+  public Accounts(
+      AuthStores stores,
+      AccessTokens accessTokens,
+      PasswordHasher hasher,
+      AuthConfig config,
+      LongSupplier ids,
+      InstantSource clock) {
+    this.users = stores.users();
+    this.tokens = stores.tokens();
+    this.resets = stores.resets();
+    this.accessTokens = accessTokens;
+    this.passwords = new Passwords(hasher, users);
+    this.signIns = new SignIns(users, tokens, accessTokens, config, ids, clock);
+    this.secondSteps = new SecondSteps(stores, accessTokens, config, ids, clock);
+    this.ids = ids;
+    this.clock = clock;
+  }
+
+  /** Creates a user and signs in, whoever it is. */
+  public SignUp register(String username, String displayName, String password, Origin origin) {
+    return register(new Profile(username, displayName), password, origin, new Admission.Open());
+  }
+
+  /** The same for who comes by a right, which is looked at before any work is done. */
+  public SignUp register(Profile profile, String password, Origin origin, Admission admission) {
+    if (!users.admits(admission, clock.instant())) {
+      return new SignUp.NotAdmitted();
+    }
+    return switch (passwords.choose(password, profile.username())) {
+      case Choice.Chosen(String hash) -> create(profile, hash, origin, admission);
+      case Choice.Common() -> new SignUp.CommonPassword();
+      case Choice.Busy() -> new SignUp.Busy();
+    };
+  }
+
+  /** The same for who has made a passkey and needs no password. */
+  public SignUp register(
+      UserId id, Profile profile, NewPasskey passkey, Origin origin, Admission admission) {
+    Instant now = clock.instant();
+    return create(
+        new NewUser(id, profile.username(), profile.displayName(), null, now, passkey),
+        origin,
+        admission);
+  }
+
+  private SignUp create(Profile profile, String hash, Origin origin, Admission admission) {
+    UserId id = new UserId(ids.getAsLong());
+    return create(
+        new NewUser(id, profile.username(), profile.displayName(), hash, clock.instant()),
+        origin,
+        admission);
+  }
+
+  private SignUp create(NewUser user, Origin origin, Admission admission) {
+    UserId id = user.userId();
+    return switch (users.create(user, admission, new Actor(id, null, origin.network()))) {
+      case Outcome.Created(User created, List<RoomId> rooms) ->
+          signIns
+              .begin(created, origin)
+              .<SignUp>map(grant -> new SignUp.Granted(grant, rooms))
+              .orElseGet(SignUp.NotAdmitted::new);
+      case Outcome.NameTaken() -> new SignUp.NameTaken();
+      case Outcome.NotAdmitted(), Outcome.IdentityTaken() -> new SignUp.NotAdmitted();
+    };
+  }
+
+  public SignIn login(String username, String password, Origin origin) {
+    Credentials credentials = users.credentials(username).orElse(null);
+    return switch (passwords.check(password, credentials)) {
+      case MATCHES ->
+          enter(Objects.requireNonNull(credentials).user(), origin, credentials.epoch());
+      case DIFFERS -> new SignIn.Refused(credentials != null);
+      case BUSY -> new SignIn.Busy();
+    };
+  }
+
+  private SignIn enter(User user, Origin origin, long epoch) {
+    return secondSteps
+        .ask(user, origin.device(), epoch)
+        .<SignIn>map(SignIn.SecondStep::new)
+        .orElseGet(
+            () ->
+                signIns
+                    .begin(user, origin, epoch)
+                    .<SignIn>map(SignIn.Granted::new)
+                    .orElseGet(() -> new SignIn.Refused(true)));
+  }
+
+  /** Whether this is the user's password. */
+  public PasswordHasher.Verdict check(UserId id, String password) {
+    return passwords.check(password, credentials(id).orElse(null));
+  }
+
+  /** Whether the user can sign in with a password. */
+  public boolean hasPassword(UserId id) {
+    return credentials(id).map(Credentials::passwordHash).isPresent();
+  }
+
+  /** Chooses the first password of a user who has none; revokes all other credentials. */
+  public PasswordChange choosePassword(UserId id, String next, Credential kept) {
+    return credentials(id)
+        .filter(credentials -> credentials.passwordHash() == null)
+        .map(credentials -> choosePassword(credentials.user(), next, kept))
+        .orElse(PasswordChange.WRONG_PASSWORD);
+  }
+
+  private Optional<Credentials> credentials(UserId id) {
+    return users.find(id).flatMap(user -> users.credentials(user.username()));
+  }
+
+  /**
+   * Exchanges a refresh token. Using it again ends the whole family, except for who repeats the
+   * exchange because its answer was lost.
+   */
+  public Renewal refresh(String refreshToken) {
+    return signIns.renew(refreshToken);
+  }
+
+  /** Ends the family of a refresh token; without effect for one that is not known. */
+  public void logout(String refreshToken) {
+    tokens.revokeFamily(Secrets.hash(refreshToken), clock.instant());
+  }
+
+  /** The user's sign-ins that last, the one used last first. */
+  public List<TokenStore.SignIn> signIns(UserId user) {
+    return tokens.signIns(user, clock.instant());
+  }
+
+  /** Ends a sign-in of the user; false when there is none like it. */
+  public boolean signOut(UserId user, long signInId) {
+    return tokens.revokeSignIn(user, signInId, clock.instant());
+  }
+
+  /** Whether a user ever signed in from that network. */
+  public boolean isKnown(String username, String network) {
+    return tokens.hasSignedInFrom(username, network);
+  }
+
+  /** Whether a user ever signed in on that device. */
+  public boolean isKnown(String username, DeviceId device) {
+    return tokens.hasSignedInOn(username, device);
+  }
+
+  /** Changes a password and revokes all of the user's credentials except the caller's. */
+  public PasswordChange changePassword(UserId id, String current, String next, Credential kept) {
+    Credentials credentials = credentials(id).orElse(null);
+    return switch (passwords.check(current, credentials)) {
+      case MATCHES -> choosePassword(Objects.requireNonNull(credentials).user(), next, kept);
+      case DIFFERS -> PasswordChange.WRONG_PASSWORD;
+      case BUSY -> PasswordChange.BUSY;
+    };
+  }
+
+  /**
+   * Sets a new password with a reset code, revokes all of the user's credentials and signs in. A
+   * rejected password does not use up the code.
+   */
+  public Reset resetPassword(String code, String next, Origin origin) {
+    TokenHash hash = Secrets.hash(code);
+    Optional<User> user =
+        resets
+            .find(hash, clock.instant())
+            .filter(link -> !accessTokens.isRevoked(link.issuer()))
+            .map(ResetStore.Link::user);
+    if (user.isEmpty()) {
+      return new Reset.Refused();
+    }
+    return switch (passwords.choose(next, user.get().username())) {
+      case Choice.Chosen(String chosen) ->
+          resets
+              .use(hash, chosen, origin.network(), clock.instant())
+              .map(found -> signInAfterReset(found, origin))
+              .orElseGet(Reset.Refused::new);
+      case Choice.Common() -> new Reset.CommonPassword();
+      case Choice.Busy() -> new Reset.Busy();
+    };
+  }
+
+  private Reset signInAfterReset(User user, Origin origin) {
+    accessTokens.refreshRevocations();
+    return new Reset.Done(enter(user, origin, tokens.epochOf(user.userId())));
+  }
+
+  private PasswordChange choosePassword(User user, String next, Credential kept) {
+    return switch (passwords.choose(next, user.username())) {
+      case Choice.Chosen(String hash) -> {
+        users.changePassword(user.userId(), hash, kept, clock.instant());
+        accessTokens.refreshRevocations();
+        yield PasswordChange.CHANGED;
+      }
+      case Choice.Common() -> PasswordChange.COMMON_PASSWORD;
+      case Choice.Busy() -> PasswordChange.BUSY;
+    };
+  }
+
+  /** What somebody new is called. */
+  public record Profile(String username, String displayName) {}
+
+  /** What came of {@link #register}. */
+  public sealed interface SignUp {
+
+    /**
+     * @param rooms that the user is in by invitation
+     */
+    record Granted(Grant grant, List<RoomId> rooms) implements SignUp {}
+
+    /** The right to come is none, or is none any more. */
+    record NotAdmitted() implements SignUp {}
+
+    /** Whatever the right to come is. */
+    sealed interface Refused extends SignUp {}
+
+    record NameTaken() implements Refused {}
+
+    /** The password is among the first that anybody would try. */
+    record CommonPassword() implements Refused {}
+
+    /** Too many passwords are being hashed at the moment. */
+    record Busy() implements Refused {}
+  }
+
+  /** What came of {@link #changePassword}. */
+  public enum PasswordChange {
+    CHANGED,
+    /** The current password is another, or the user has none. */
+    WRONG_PASSWORD,
+    /** The new one is among the first that anybody would try. */
+    COMMON_PASSWORD,
+    /** Too many passwords are being hashed at the moment. */
+    BUSY
+  }
+
+  /** What came of {@link #resetPassword}. */
+  public sealed interface Reset {
+
+    /**
+     * @param signIn as with the new password
+     */
+    record Done(SignIn signIn) implements Reset {}
+
+    /** The code is not good, or not any more. */
+    record Refused() implements Reset {}
+
+    /** The password is among the first that anybody would try. */
+    record CommonPassword() implements Reset {}
+
+    /** Too many passwords are being hashed at the moment. */
+    record Busy() implements Reset {}
+  }
+
+  /** What came of {@link #login}. */
+  public sealed interface SignIn {
+    record Granted(Grant grant) implements SignIn {}
+
+    /**
+     * The password is right, and a code is needed too.
+     *
+     * @param ticket for {@link SecondSteps#waiting}
+     */
+    record SecondStep(String ticket) implements SignIn {
+
+      /** Without the ticket. */
+      @Override
+      public String toString() {
+        return "SecondStep[]";
+      }
+    }
+
+    /**
+     * No such user, or not that password; which of the two is nobody's business but the operator's.
+     */
+    record Refused(boolean userExists) implements SignIn {}
+
+    /** Too many passwords are being hashed at the moment. */
+    record Busy() implements SignIn {}
+  }
+
+  /** What came of {@link #refresh}. */
+  public sealed interface Renewal {
+    record Granted(Grant grant) implements Renewal {}
+
+    /** Unknown, expired or revoked. */
+    record Refused() implements Renewal {}
+
+    /** Used a second time: somebody has a copy, and the family is revoked now. */
+    record Reused(UserId userId) implements Renewal {}
+  }
+}

@@ -1,0 +1,85 @@
+package io.kodama.feature.signin;
+
+import io.kodama.core.api.Arrivals;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.RoomStore.Added;
+import io.kodama.core.store.RoomStore.Removed;
+import io.kodama.feature.signin.oidc.IdentityStore.Given;
+import io.kodama.feature.signin.oidc.OutsideAccount.Groups;
+import io.kodama.feature.users.People;
+import io.kodama.feature.users.PeopleStore.Change;
+import io.kodama.feature.users.PeopleStore.Outcome;
+import io.kodama.model.Role;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives people what their groups at a provider lead to, and takes back what groups gave when they
+ * have left those. What people came to otherwise stays: a room they were invited to, or left by
+ * themselves; rights that an administrator gave them.
+ */
+public final class GroupAccess {
+
+  private final RoomStore rooms;
+  private final People people;
+  private final Arrivals arrivals;
+  private final InstantSource clock;
+
+  public GroupAccess(RoomStore rooms, People people, Arrivals arrivals, InstantSource clock) {
+    this.rooms = rooms;
+    this.people = people;
+    this.arrivals = arrivals;
+    this.clock = clock;
+  }
+
+  /**
+   * @param groups null when nothing is known of them: then all stays as it is
+   * @param before what they have given so far
+   * @return what they have given now
+   */
+  Given apply(UserId user, @Nullable Groups groups, Given before, Actor by) {
+    if (groups == null) {
+      return before;
+    }
+    List<RoomId> given = new ArrayList<>();
+    for (RoomId room : groups.rooms()) {
+      if (before.rooms().contains(room) || joins(user, room)) {
+        given.add(room);
+      }
+    }
+    for (RoomId room : before.rooms()) {
+      if (!groups.rooms().contains(room)
+          && rooms.removeMember(room, user, clock.instant()) instanceof Removed.Left left) {
+        arrivals.left(user, room, left);
+      }
+    }
+    return new Given(given, administers(user, groups.admin(), before.admin(), by));
+  }
+
+  private boolean joins(UserId user, RoomId room) {
+    if (rooms.membership(room, user).isPresent() || rooms.find(room).isEmpty()) {
+      return false;
+    }
+    boolean added = rooms.putMember(room, user, Role.MEMBER, clock.instant()) == Added.ADDED;
+    if (added) {
+      arrivals.tell(user, List.of(room));
+    }
+    return added;
+  }
+
+  private boolean administers(UserId user, boolean wanted, boolean given, Actor by) {
+    if (wanted == given) {
+      return given;
+    }
+    Change change =
+        new Change(Optional.empty(), Optional.empty(), Optional.of(wanted), Optional.empty());
+    boolean done = people.change(user, change, by) instanceof Outcome.Done;
+    return done ? wanted : given;
+  }
+}

@@ -1,0 +1,117 @@
+package io.kodama.feature.signin;
+
+import io.kodama.app.ApiAuth;
+import io.kodama.core.api.Arrivals;
+import io.kodama.core.auth.TeamRules;
+import io.kodama.core.rest.Answer;
+import io.kodama.core.rest.Call;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Fields;
+import io.kodama.core.rest.Links;
+import io.kodama.core.user.UserStore;
+import io.kodama.feature.signin.Accounts.Profile;
+import io.kodama.feature.signin.Accounts.SignUp;
+import io.kodama.feature.signin.PasskeyRoutes.Offer;
+import io.kodama.feature.signin.passkey.Passkeys;
+import io.kodama.feature.signin.passkey.Passkeys.Newcomer;
+import io.kodama.feature.signin.session.Grant;
+import io.kodama.model.DeviceId;
+import io.kodama.model.RoomId;
+import java.time.InstantSource;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Making an account with a passkey, and without a password. */
+public final class PasskeyAccountRoutes {
+
+  private final Passkeys passkeys;
+  private final Accounts accounts;
+  private final UserStore users;
+  private final TeamRules rules;
+  private final SignInLimits limits;
+  private final Arrivals arrivals;
+  private final Links links;
+  private final InstantSource clock;
+
+  public PasskeyAccountRoutes(
+      ApiAuth auth,
+      UserStore users,
+      TeamRules rules,
+      SignInLimits limits,
+      Arrivals arrivals,
+      Links links,
+      InstantSource clock) {
+    this.passkeys = auth.passkeys();
+    this.accounts = auth.accounts();
+    this.users = users;
+    this.rules = rules;
+    this.limits = limits;
+    this.arrivals = arrivals;
+    this.links = links;
+    this.clock = clock;
+  }
+
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.open("POST", "/auth/passkeys/account/new", this::prepare),
+        Endpoint.open("POST", "/auth/passkeys/account", this::register));
+  }
+
+  public record Wanted(
+      @Nullable String username, @Nullable String displayName, @Nullable String invite) {}
+
+  public record NewAccount(
+      @Nullable String ticket,
+      @Nullable String credential,
+      @Nullable String deviceId,
+      @Nullable String invite) {}
+
+  /** Refuses what would be refused later: by then the device would keep a passkey for nothing. */
+  private Answer prepare(Call call) {
+    Wanted body = call.body(Wanted.class);
+    String username = Fields.newUsername(body.username());
+    String displayName =
+        body.displayName() == null ? username : Fields.displayName(body.displayName());
+    limits.registrationFrom(call);
+    Admission admission = rules.admission(body.invite());
+    if (!users.admits(admission, clock.instant())) {
+      throw RegistrationRoutes.notAdmitted(admission);
+    }
+    if (users.credentials(username).isPresent()) {
+      throw RegistrationRoutes.nameTaken();
+    }
+    return Answer.ok(
+        Offer.of(
+            passkeys.toBegin(
+                new Profile(username, displayName), links.origin(call), rules.now().name())));
+  }
+
+  private Answer register(Call call) {
+    NewAccount body = call.body(NewAccount.class);
+    String ticket = Fields.required(body.ticket(), "ticket");
+    String credential = Fields.required(body.credential(), "credential");
+    DeviceId device = Fields.deviceOrNull(body.deviceId());
+    limits.registrationFrom(call);
+    Admission admission = rules.admission(body.invite());
+    Newcomer newcomer =
+        passkeys
+            .newcomer(links.origin(call), ticket, credential, call.client())
+            .orElseThrow(PasskeyRoutes::refused);
+    SignUp signUp =
+        accounts.register(
+            newcomer.userId(),
+            newcomer.profile(),
+            newcomer.passkey(),
+            AuthRoutes.origin(call, device),
+            admission);
+    return switch (signUp) {
+      case SignUp.Granted(Grant grant, List<RoomId> rooms) -> {
+        AccountLog.newAccount(call, newcomer.profile().username(), grant.user().admin());
+        arrivals.tell(grant.user().userId(), rooms);
+        yield Answer.created(AuthRoutes.Session.of(grant));
+      }
+      case SignUp.NotAdmitted() -> throw RegistrationRoutes.notAdmitted(admission);
+      case SignUp.Refused refused -> throw RegistrationRoutes.problem(refused);
+    };
+  }
+}

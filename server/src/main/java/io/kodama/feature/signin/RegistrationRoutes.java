@@ -1,0 +1,187 @@
+package io.kodama.feature.signin;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.app.PeoplePorts;
+import io.kodama.core.api.Arrivals;
+import io.kodama.core.auth.TeamRules;
+import io.kodama.core.rest.Answer;
+import io.kodama.core.rest.Call;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Fields;
+import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.store.Actor;
+import io.kodama.core.user.UserStore;
+import io.kodama.feature.admin.SettingsRoutes;
+import io.kodama.feature.signin.Accounts.Profile;
+import io.kodama.feature.signin.Accounts.SignUp;
+import io.kodama.feature.signin.AuthRoutes.Session;
+import io.kodama.feature.signin.session.Grant;
+import io.kodama.model.DeviceId;
+import io.kodama.model.RoomId;
+import io.kodama.platform.config.TeamChoices;
+import io.kodama.platform.config.TeamConfig;
+import io.kodama.platform.config.TeamConfig.Registration;
+import java.time.InstantSource;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Who may come, and how they do: the first person of a server, the invited, and everybody. */
+public final class RegistrationRoutes {
+
+  private final UserStore users;
+  private final Accounts accounts;
+  private final TeamRules rules;
+  private final boolean sendsLetters;
+  private final SignInLimits limits;
+  private final Arrivals arrivals;
+  private final InstantSource clock;
+
+  public RegistrationRoutes(
+      UserStore users,
+      Accounts accounts,
+      PeoplePorts people,
+      SignInLimits limits,
+      Arrivals arrivals,
+      InstantSource clock) {
+    this.users = users;
+    this.accounts = accounts;
+    this.rules = people.rules();
+    this.sendsLetters = people.letters().isPresent();
+    this.limits = limits;
+    this.arrivals = arrivals;
+    this.clock = clock;
+  }
+
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.open("GET", "/server", this::look),
+        Endpoint.open("POST", "/server", this::setUp),
+        Endpoint.open("POST", "/auth/register", this::register));
+  }
+
+  public record NewAccount(
+      @Nullable String username,
+      @Nullable String password,
+      @Nullable String displayName,
+      @Nullable String deviceId,
+      @Nullable String invite) {}
+
+  /**
+   * @param name of the team
+   */
+  public record FirstAccount(
+      @Nullable String username,
+      @Nullable String password,
+      @Nullable String displayName,
+      @Nullable String deviceId,
+      @Nullable String name,
+      @Nullable String registration) {
+
+    NewAccount account() {
+      return new NewAccount(username, password, displayName, deviceId, null);
+    }
+
+    TeamChoices choices() {
+      return new SettingsRoutes.Change(
+              name, registration, null, null, null, null, null, null, null, null, null)
+          .choices();
+    }
+  }
+
+  /**
+   * @param first whether nobody administers the server yet
+   * @param email whether links go by e-mail, to who forgot their password for one
+   * @param emailDomains whose addresses open an account, by {@code POST /auth/register/letter}
+   * @param fixed what the first person need not say, because files or environment do
+   */
+  record Door(
+      String name,
+      String registration,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean first,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean email,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> emailDomains,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fixed) {}
+
+  private Answer look(Call call) {
+    TeamConfig now = rules.now();
+    boolean first = users.admits(new Admission.First(), clock.instant());
+    return Answer.ok(
+        new Door(
+            now.name(),
+            SettingsRoutes.wire(now.registration()),
+            first,
+            sendsLetters,
+            now.registration() == Registration.OPEN ? now.emailDomains() : List.of(),
+            first ? SettingsRoutes.names(rules.fixed()) : List.of()));
+  }
+
+  /** Of several who do this at once, one is let in. */
+  private Answer setUp(Call call) {
+    limits.registrationFrom(call);
+    FirstAccount body = call.body(FirstAccount.class);
+    TeamChoices choices = body.choices();
+    return switch (signUp(call, body.account(), new Admission.First())) {
+      case SignUp.Granted(Grant grant, _) -> {
+        rules.change(choices, new Actor(grant.user().userId(), null, call.clientAddress()));
+        yield Answer.created(Session.of(grant));
+      }
+      case SignUp.NotAdmitted() ->
+          throw Problem.of(Code.ALREADY_SET_UP, "somebody administers this server");
+      case SignUp.Refused refused -> throw problem(refused);
+    };
+  }
+
+  private Answer register(Call call) {
+    limits.registrationFrom(call);
+    NewAccount body = call.body(NewAccount.class);
+    Admission admission = rules.admission(body.invite());
+    return switch (signUp(call, body, admission)) {
+      case SignUp.Granted(Grant grant, List<RoomId> rooms) -> {
+        arrivals.tell(grant.user().userId(), rooms);
+        yield Answer.created(Session.of(grant));
+      }
+      case SignUp.NotAdmitted() -> throw notAdmitted(admission);
+      case SignUp.Refused refused -> throw problem(refused);
+    };
+  }
+
+  private SignUp signUp(Call call, NewAccount body, Admission admission) {
+    String username = Fields.newUsername(body.username());
+    String password = Fields.newPassword(body.password(), "password");
+    String displayName =
+        body.displayName() == null ? username : Fields.displayName(body.displayName());
+    DeviceId device = Fields.deviceOrNull(body.deviceId());
+    limits.registrationAs(username, call);
+    SignUp signUp =
+        accounts.register(
+            new Profile(username, displayName),
+            password,
+            AuthRoutes.origin(call, device),
+            admission);
+    if (signUp instanceof SignUp.Granted(Grant grant, _)) {
+      AccountLog.newAccount(call, username, grant.user().admin());
+    }
+    return signUp;
+  }
+
+  static Problem nameTaken() {
+    return Problem.of(Code.USERNAME_TAKEN, "somebody has this user name");
+  }
+
+  static Problem notAdmitted(Admission admission) {
+    return admission instanceof Admission.Invited
+        ? Problem.of(Code.INVITE_INVALID, "the invitation is not good, or not any more")
+        : Problem.of(
+            Code.REGISTRATION_CLOSED,
+            "this server lets in who is invited or proves an e-mail address, or nobody");
+  }
+
+  static Problem problem(SignUp.Refused refused) {
+    return switch (refused) {
+      case SignUp.NameTaken() -> nameTaken();
+      case SignUp.CommonPassword() -> AuthRoutes.commonPassword();
+      case SignUp.Busy() -> AuthRoutes.busy();
+    };
+  }
+}

@@ -1,0 +1,60 @@
+package io.kodama.feature.signin.oidc;
+
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.jwk.source.JWKSource;
+import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
+import com.nimbusds.jose.proc.JWSKeySelector;
+import com.nimbusds.jose.proc.JWSVerificationKeySelector;
+import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
+import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
+import java.io.IOException;
+import java.net.URI;
+import java.util.HashSet;
+import java.util.Set;
+import net.minidev.json.JSONObject;
+
+/**
+ * What a provider says of itself: where people sign in, and with which keys it signs. Keys are
+ * fetched when they are needed, kept for minutes, and fetched again at once for a token of a new
+ * one. Thread-safe.
+ */
+record Description(
+    OIDCProviderMetadata metadata, Issuers issuers, JWSKeySelector<SecurityContext> keys) {
+
+  private static final String PATH = "/.well-known/openid-configuration";
+
+  /**
+   * @throws IOException when it cannot be had, or is another provider's
+   */
+  static Description read(String issuer, ProviderHttp http) throws IOException {
+    String address = (issuer.endsWith("/") ? issuer.substring(0, issuer.length() - 1) : issuer);
+    String text = http.retrieveResource(URI.create(address + PATH).toURL()).getContent();
+    try {
+      JSONObject said = JSONObjectUtils.parse(text);
+      String stated = JSONObjectUtils.getString(said, "issuer");
+      Issuers issuers =
+          Issuers.of(issuer, stated)
+              .orElseThrow(
+                  () -> new IOException("%s calls itself %s".formatted(address + PATH, stated)));
+      said.put("issuer", issuer); // Microsoft's has a placeholder, which is no address.
+      OIDCProviderMetadata metadata = OIDCProviderMetadata.parse(said);
+      if (metadata.getAuthorizationEndpointURI() == null
+          || metadata.getTokenEndpointURI() == null
+          || metadata.getJWKSetURI() == null) {
+        throw new IOException(address + PATH + " lacks an address");
+      }
+      JWKSource<SecurityContext> source =
+          JWKSourceBuilder.create(metadata.getJWKSetURI().toURL(), http)
+              .refreshAheadCache(false)
+              .retrying(true)
+              .build();
+      Set<JWSAlgorithm> pairs = new HashSet<>(JWSAlgorithm.Family.RSA);
+      pairs.addAll(JWSAlgorithm.Family.EC);
+      return new Description(metadata, issuers, new JWSVerificationKeySelector<>(pairs, source));
+    } catch (ParseException | IllegalArgumentException e) {
+      throw new IOException(address + PATH + " is no description of a provider", e);
+    }
+  }
+}

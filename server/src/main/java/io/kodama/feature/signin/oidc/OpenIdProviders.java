@@ -1,0 +1,28 @@
+package io.kodama.feature.signin.oidc;
+
+import io.kodama.core.auth.Tickets;
+import io.kodama.platform.config.ProviderConfig;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/** Every company's sign-in that the settings name. Thread-safe. */
+public final class OpenIdProviders {
+
+  private final List<OpenIdProvider> all;
+
+  public OpenIdProviders(List<ProviderConfig> configs, Tickets tickets, InstantSource clock) {
+    ProviderHttp http = new ProviderHttp();
+    this.all =
+        configs.stream().map(config -> new OpenIdProvider(config, http, tickets, clock)).toList();
+  }
+
+  /** In the order of their ids. */
+  public List<OpenIdProvider> all() {
+    return all;
+  }
+
+  public Optional<OpenIdProvider> find(String id) {
+    return all.stream().filter(provider -> provider.id().equals(id)).findFirst();
+  }
+}

@@ -1,0 +1,124 @@
+package io.kodama.feature.signin.oidc;
+
+import io.kodama.core.auth.AccountRules;
+import io.kodama.feature.signin.oidc.OutsideAccount.Groups;
+import io.kodama.model.RoomId;
+import io.kodama.platform.config.ProviderConfig;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads what a provider says of a person, which each writes a little differently.
+ *
+ * @param all of a verified token, and of what the provider told besides
+ */
+record ProviderClaims(Map<String, Object> all) {
+
+  private static final int MAX_LABEL = 100;
+
+  String text(String name) {
+    return all.get(name) instanceof String text ? text.strip() : "";
+  }
+
+  /** Their address, when the provider has seen that it is theirs; some say so in a text. */
+  Optional<String> verifiedEmail() {
+    Object verified = all.get("email_verified");
+    return Boolean.TRUE.equals(verified) || "true".equals(verified)
+        ? AccountRules.email(text("email"))
+        : Optional.empty();
+  }
+
+  /**
+   * Whether they belong to one of the domains.
+   *
+   * @param google whose accounts may have any address: who really belongs to a company there is
+   *     told by {@code hd}
+   */
+  boolean isIn(List<String> domains, boolean google) {
+    String domain =
+        google
+            ? verifiedEmail().map(_ -> text("hd")).orElse("")
+            : verifiedEmail().map(email -> email.substring(email.lastIndexOf('@') + 1)).orElse("");
+    return domains.isEmpty() || domains.contains(domain.toLowerCase(Locale.ROOT));
+  }
+
+  /** Whether a claim is there, or is said to be to be had elsewhere. */
+  boolean has(String name) {
+    return find(name) != null || isElsewhere(name);
+  }
+
+  /** Microsoft names no groups for who is in more than two hundred. */
+  private boolean isElsewhere(String name) {
+    return all.get("_claim_names") instanceof Map<?, ?> elsewhere && elsewhere.containsKey(name);
+  }
+
+  /** By its name, or by a path with dots such as Keycloak's {@code realm_access.roles}. */
+  private @Nullable Object find(String name) {
+    Object whole = all.get(name);
+    if (whole != null) {
+      return whole;
+    }
+    Object found = all;
+    for (String part : name.split("\\.", -1)) {
+      found = found instanceof Map<?, ?> object ? object.get(part) : null;
+    }
+    return found;
+  }
+
+  /** What their groups lead to; null when it is not known in which they are. */
+  private @Nullable Groups groups(ProviderConfig config) {
+    if (isElsewhere(config.groupsClaim())) {
+      return null;
+    }
+    Object claim = find(config.groupsClaim());
+    Set<String> names = new LinkedHashSet<>();
+    if (claim instanceof Collection<?> several) {
+      several.forEach(one -> names.add(String.valueOf(one)));
+    } else if (claim instanceof String one) {
+      names.add(one);
+    }
+    return new Groups(
+        names.stream()
+            .flatMap(name -> config.rooms().getOrDefault(name, List.of()).stream())
+            .distinct()
+            .map(RoomId::new)
+            .toList(),
+        !config.adminGroup().isEmpty() && names.contains(config.adminGroup()));
+  }
+
+  OutsideAccount account(ProviderConfig config, String issuer, String subject) {
+    String known =
+        text("preferred_username").isEmpty() ? text("email") : text("preferred_username");
+    String label =
+        Stream.of(text("email"), known, text("name"), subject)
+            .map(text -> text.replaceAll("\\p{Cntrl}", ""))
+            .filter(text -> !text.isEmpty())
+            .findFirst()
+            .orElse("");
+    return new OutsideAccount(
+        config.id(),
+        issuer,
+        subject,
+        label.substring(
+            0,
+            label.offsetByCodePoints(
+                0, Math.min(MAX_LABEL, label.codePointCount(0, label.length())))),
+        username(known),
+        AccountRules.displayName(text("name")).orElse(""),
+        verifiedEmail().orElse(null),
+        groups(config));
+  }
+
+  /** Such as {@code sakura} of {@code sakura@example.com}; empty when nothing like it is left. */
+  private static String username(String known) {
+    String name = known.replaceFirst("@.*", "").replaceAll("[^\\p{L}\\p{M}\\p{N}._-]", "");
+    return AccountRules.newUsername(name.replaceFirst("^[._-]+", "")).orElse("");
+  }
+}

@@ -1,0 +1,164 @@
+package io.kodama.feature.signin.passkey;
+
+import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.feature.signin.oidc.IdentityStore.Unlinked;
+import io.kodama.feature.signin.session.WaysIn;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Passkeys: only what is public of them. */
+public final class PasskeyStore {
+
+  /** Most that one user can have. */
+  public static final int MOST = 20;
+
+  private static final Sql INSERT = Sql.of("passkeys", "insert_passkey");
+  private static final Sql OF_USER = Sql.of("passkeys", "passkeys_of_user");
+  private static final Sql FIND = Sql.of("passkeys", "find_passkey");
+  private static final Sql USE = Sql.of("passkeys", "use_passkey");
+  private static final Sql DELETE = Sql.of("passkeys", "delete_passkey");
+
+  private final PostgresDatabase database;
+
+  public PasskeyStore(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  /** Keeps a new one; false when it is known already, or the user has {@link #MOST}. */
+  public boolean add(UserId user, long id, Key key, String name, Actor by, Instant now) {
+    return database.transact(
+        "add a passkey",
+        connection -> {
+          WaysIn.lock(connection, user);
+          if (of(connection, user).size() >= MOST) {
+            return false;
+          }
+          if (!insert(connection, user, new NewPasskey(id, key, name), now)) {
+            return false;
+          }
+          new AuditLog(connection, by, now).add(Action.PASSKEY_ADDED, user.toString());
+          return true;
+        });
+  }
+
+  /** False when it is known already. */
+  public static boolean insert(Connection connection, UserId user, NewPasskey passkey, Instant now)
+      throws SQLException {
+    Key key = passkey.key();
+    try (Query statement = INSERT.on(connection)) {
+      statement.set("passkey_id", passkey.id());
+      statement.set("user_id", user.value());
+      statement.set("credential_id", key.credentialId());
+      statement.set("public_key", key.data());
+      statement.set("sign_count", key.signCount());
+      statement.set("backup_eligible", key.backupEligible());
+      statement.set("name", passkey.name());
+      statement.set("now", now);
+      return statement.update() > 0;
+    }
+  }
+
+  public Optional<Known> find(String credentialId) {
+    return database.autocommit(
+        "find a passkey",
+        connection -> {
+          try (Query statement = FIND.on(connection)) {
+            statement.set("credential_id", credentialId);
+            return statement.one(
+                row ->
+                    new Known(
+                        row.getLong(1),
+                        new UserId(row.getLong(2)),
+                        new Key(
+                            credentialId, row.getString(3), row.getLong(4), row.getBoolean(5))));
+          }
+        });
+  }
+
+  /** Those of a user, the oldest first. */
+  public List<Passkey> of(UserId user) {
+    return database.autocommit("list passkeys", connection -> of(connection, user));
+  }
+
+  private static List<Passkey> of(Connection connection, UserId user) throws SQLException {
+    try (Query statement = OF_USER.on(connection)) {
+      statement.set("user_id", user.value());
+      return statement.all(
+          row ->
+              new Passkey(
+                  row.getLong(1),
+                  row.getString(2),
+                  row.getString(3),
+                  Rows.instant(row, 4),
+                  Rows.instantOrNull(row, 5)));
+    }
+  }
+
+  public Unlinked remove(UserId user, long id, Actor by, Instant now) {
+    return database.transact(
+        "remove a passkey",
+        connection -> {
+          int ways = WaysIn.lock(connection, user);
+          if (of(connection, user).stream().noneMatch(passkey -> passkey.id() == id)) {
+            return Unlinked.UNKNOWN;
+          }
+          if (ways == 1) {
+            return Unlinked.ONLY_WAY;
+          }
+          try (Query statement = DELETE.on(connection)) {
+            statement.set("user_id", user.value());
+            statement.set("passkey_id", id);
+            statement.update();
+          }
+          new AuditLog(connection, by, now).add(Action.PASSKEY_REMOVED, user.toString());
+          return Unlinked.DONE;
+        });
+  }
+
+  /** Notes that somebody signed in with it. */
+  public void used(long id, long signCount, Instant now) {
+    database.autocommit(
+        "use a passkey",
+        connection -> {
+          try (Query statement = USE.on(connection)) {
+            statement.set("sign_count", signCount);
+            statement.set("now", now);
+            statement.set("passkey_id", id);
+            return statement.update();
+          }
+        });
+  }
+
+  /**
+   * @param credentialId by which authenticators know it, base64url
+   * @param data attested credential data (WebAuthn level 3, 6.5.1), base64url
+   */
+  public record Key(String credentialId, String data, long signCount, boolean backupEligible) {}
+
+  /**
+   * One that is to be kept with a new account.
+   *
+   * @param name what made it
+   */
+  public record NewPasskey(long id, Key key, String name) {}
+
+  public record Known(long id, UserId userId, Key key) {}
+
+  /**
+   * @param name what made it, for the person to know it again
+   * @param lastUsedAt null for never
+   */
+  public record Passkey(
+      long id, String credentialId, String name, Instant createdAt, @Nullable Instant lastUsedAt) {}
+}

@@ -1,0 +1,69 @@
+package io.kodama.feature.signin.password;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Passwords that guessing begins with, whoever chose them: a word of a list or the user's own name,
+ * in any case; keys that lie in a row; a few characters again and again. There are no rules of
+ * which characters a password must have, and a word with something of the user's own around it is
+ * left to the user: rules make people write {@code Password1!} (OWASP ASVS 2.1.7, 2.1.9).
+ */
+final class CommonPasswords {
+
+  private static final Set<String> WORDS = words();
+
+  /** Ways over a keyboard and through the alphabet; each counts backwards too. */
+  private static final List<String> ROWS =
+      Stream.of(
+              "01234567890123456789",
+              "abcdefghijklmnopqrstuvwxyz",
+              "qwertyuiopasdfghjklzxcvbnm",
+              "qwertzuiopasdfghjklyxcvbnm",
+              "azertyuiopqsdfghjklmwxcvbn",
+              "1qaz2wsx3edc4rfv5tgb6yhn7ujm8ik9ol0p",
+              "1q2w3e4r5t6y7u8i9o0p",
+              "q1w2e3r4t5y6u7i8o9p0",
+              "zaq12wsxcde34rfvbgt56yhnmju78ik")
+          .flatMap(row -> Stream.of(row, new StringBuilder(row).reverse().toString()))
+          .toList();
+
+  /** A few characters, and the same again until the end. */
+  private static final Pattern AGAIN = Pattern.compile("(.{1,4}?)\\1+.{0,3}", Pattern.DOTALL);
+
+  private CommonPasswords() {}
+
+  /** Whether a password is among the first that anybody would try for this user. */
+  static boolean has(String password, String username) {
+    String folded = Normalizer.normalize(password, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+    return WORDS.contains(folded)
+        || folded.equals(username.toLowerCase(Locale.ROOT))
+        || ROWS.stream().anyMatch(row -> row.contains(folded))
+        || AGAIN.matcher(folded).matches();
+  }
+
+  private static Set<String> words() {
+    try (InputStream file = CommonPasswords.class.getResourceAsStream("/auth/common_words.txt")) {
+      if (file == null) {
+        throw new IllegalStateException("no /auth/common_words.txt");
+      }
+      return new String(file.readAllBytes(), StandardCharsets.UTF_8)
+          .lines()
+          .filter(line -> !line.startsWith("#"))
+          .flatMap(line -> Arrays.stream(line.split(" ", -1)))
+          .collect(Collectors.toUnmodifiableSet());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

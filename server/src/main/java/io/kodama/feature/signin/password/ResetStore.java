@@ -1,0 +1,97 @@
+package io.kodama.feature.signin.password;
+
+import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.Credential;
+import io.kodama.core.store.TokenHash;
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.core.user.TokenStore;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Codes with which somebody chooses a new password, known by their hash. */
+public final class ResetStore {
+
+  private static final Sql INSERT = Sql.of("resets", "insert_reset");
+  private static final Sql FIND = Sql.of("resets", "user_of_reset");
+  private static final Sql TAKE = Sql.of("resets", "take_reset");
+
+  private final PostgresDatabase database;
+
+  public ResetStore(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  /** Keeps a new code; false when there is no such user. */
+  public boolean add(UserId user, TokenHash code, Instant expiresAt, Actor by, Instant now) {
+    return database.transact(
+        "add a code for a new password",
+        connection -> {
+          long epoch = TokenStore.epochOf(connection, by.userId());
+          try (Query statement = INSERT.on(connection)) {
+            statement.set("issuer", by.credential().delegatedTo(user, epoch).encode());
+            statement.set("hash", code.value());
+            statement.set("now", now);
+            statement.set("expires_at", expiresAt);
+            statement.set("user_id", user.value());
+            if (statement.update() == 0) {
+              return false;
+            }
+          }
+          new AuditLog(connection, by, now).add(Action.RESET_MADE, user.toString());
+          return true;
+        });
+  }
+
+  /** Whose password a code sets, as long as it is good. */
+  public Optional<Link> find(TokenHash code, Instant now) {
+    return database.autocommit(
+        "find a code for a new password", connection -> link(connection, FIND, code, now));
+  }
+
+  private static Optional<Link> link(Connection connection, Sql sql, TokenHash code, Instant now)
+      throws SQLException {
+    try (Query statement = sql.on(connection)) {
+      statement.set("hash", code.value());
+      statement.set("now", now);
+      return statement.one(row -> new Link(Rows.user(row), Credential.parse(row.getString(6))));
+    }
+  }
+
+  /**
+   * Sets the password of the code's user, and revokes all of the user's credentials, in one
+   * transaction. Nothing for a code that is not good, or not any more.
+   *
+   * @param address of the client
+   */
+  public Optional<User> use(TokenHash code, String passwordHash, String address, Instant now) {
+    return database.transact(
+        "set a new password",
+        connection -> {
+          Optional<User> user = link(connection, TAKE, code, now).map(Link::user);
+          if (user.isPresent()) {
+            UserId id = user.get().userId();
+            UserStore.changePassword(connection, id, passwordHash, Credential.NONE, now);
+            new AuditLog(connection, new Actor(id, null, address), now)
+                .add(Action.PASSWORD_RESET, id.toString());
+          }
+          return user;
+        });
+  }
+
+  /**
+   * A password reset link.
+   *
+   * @param issuer the administrator or API key that created it, if any
+   */
+  public record Link(User user, Credential issuer) {}
+}

@@ -1,0 +1,163 @@
+package io.kodama.feature.signin.session;
+
+import io.kodama.core.audit.AuditLog;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.Credential;
+import io.kodama.core.store.postgres.CredentialRevocation;
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.Rows;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Keyset;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Slice;
+import io.kodama.platform.db.Sql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The long-lived credentials of users, across all kinds. Any thread; blocks. */
+public final class CredentialStore {
+
+  private static final Sql INSERT = Sql.of("credentials", "insert_issued_tokens");
+  private static final Sql LIST = Sql.of("credentials", "list_credentials");
+  private static final Sql REVOKE = Sql.of("credentials", "revoke_one");
+
+  private final PostgresDatabase database;
+
+  public CredentialStore(PostgresDatabase database) {
+    this.database = database;
+  }
+
+  /**
+   * Records access tokens so that they can be listed and revoked, and audits each.
+   *
+   * @param tokens each with an owner, whose id is the token's
+   * @throws RevokedCredentialException if the actor's own credential was revoked
+   */
+  public void addAccessTokens(List<Credential> tokens, Instant expiresAt, Actor by, Instant now) {
+    List<UserId> owners = tokens.stream().map(token -> token.users().getFirst()).toList();
+    database.transact(
+        "record access tokens",
+        connection -> {
+          new AuditLog(connection, by, now)
+              .addAll(Action.TOKEN_ISSUED, owners, "expires at " + expiresAt);
+          try (Query statement = INSERT.on(connection)) {
+            statement.setLongs("token_ids", tokens, Credential::id);
+            statement.setLongs("user_ids", owners, UserId::value);
+            statement.setTexts("issuers", tokens, token -> token.withOwner(null).encode());
+            statement.set("now", now);
+            statement.set("expires_at", expiresAt);
+            return statement.update();
+          }
+        });
+  }
+
+  /**
+   * Lists unexpired credentials, the newest first and password reset links last.
+   *
+   * @throws UnknownCursorException if the cursor did not come from an earlier page
+   */
+  public Slice<Entry> list(UserId user, @Nullable String cursor, int limit, Instant now) {
+    return Keyset.slice(read(user, Keyset.before(cursor), limit + 1, now), limit, Entry::id);
+  }
+
+  /** One of the credentials that {@link #list} returns. */
+  public Optional<Entry> find(UserId user, long id, Instant now) {
+    return read(user, id + 1, 1, now).stream().filter(entry -> entry.id() == id).findAny();
+  }
+
+  private List<Entry> read(UserId user, long before, int limit, Instant now) {
+    return database.autocommit(
+        "list credentials",
+        connection -> {
+          try (Query statement = LIST.on(connection)) {
+            statement.set("user_id", user.value());
+            statement.set("now", now);
+            statement.set("before", before);
+            statement.set("limit", limit);
+            return statement.all(CredentialStore::entry);
+          }
+        });
+  }
+
+  private static Entry entry(ResultSet row) throws SQLException {
+    Long room = Rows.longOrNull(row, 4);
+    return new Entry(
+        Kind.valueOf(row.getString(1).toUpperCase(Locale.ROOT)),
+        row.getLong(2),
+        row.getString(3),
+        room == null ? null : new RoomId(room),
+        Rows.instant(row, 5),
+        Rows.instantOrNull(row, 6),
+        Rows.instantOrNull(row, 7),
+        Credential.parse(row.getString(8)));
+  }
+
+  /** Revokes one of the user's credentials other than a webhook, and audits that. */
+  public void revoke(UserId user, long id, Actor by, Instant now) {
+    database.transact(
+        "revoke a credential",
+        connection -> {
+          try (Query statement = REVOKE.on(connection)) {
+            statement.set("user_id", user.value());
+            statement.set("id", id);
+            statement.set("now", now);
+            statement.run();
+          }
+          new AuditLog(connection, by, now)
+              .add(Action.CREDENTIAL_REVOKED, user.toString(), Long.toString(id));
+          return true;
+        });
+  }
+
+  /**
+   * Revokes every token, link, invitation and ticket that a user owns or issued, and audits that.
+   *
+   * @param kept the user's own credential that stays valid, or {@link Credential#NONE}
+   * @throws RevokedCredentialException if {@code kept} was already revoked
+   */
+  public void revokeAll(UserId user, Credential kept, Actor by, Instant now) {
+    database.transact(
+        "revoke all credentials",
+        connection -> {
+          CredentialRevocation.revokeAll(connection, user, kept, now);
+          new AuditLog(connection, by, now).add(Action.SIGN_IN_ENDED, user.toString());
+          return true;
+        });
+  }
+
+  public enum Kind {
+    SESSION,
+    ACCESS_TOKEN,
+    MCP_TOKEN,
+    BOT_TOKEN,
+    INVITATION,
+    PASSWORD_RESET,
+    INCOMING_WEBHOOK,
+    OUTGOING_WEBHOOK
+  }
+
+  /**
+   * A credential without its secret.
+   *
+   * @param name a label: the client of a session, an invited address, the host of an outgoing
+   *     webhook, or the name that its owner chose
+   * @param roomId of a webhook
+   * @param issuer what it depends on besides its owner
+   */
+  public record Entry(
+      Kind kind,
+      long id,
+      @Nullable String name,
+      @Nullable RoomId roomId,
+      Instant createdAt,
+      @Nullable Instant expiresAt,
+      @Nullable Instant lastUsedAt,
+      Credential issuer) {}
+}

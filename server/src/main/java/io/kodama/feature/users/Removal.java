@@ -1,0 +1,103 @@
+package io.kodama.feature.users;
+
+import io.kodama.core.room.MembershipChange;
+import io.kodama.core.store.ChangeStore.Change;
+import io.kodama.core.store.ChangeStore.Wanted;
+import io.kodama.core.store.postgres.ChangeBatch;
+import io.kodama.core.store.postgres.Remote;
+import io.kodama.feature.users.PeopleStore.Departure;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Takes a person's data away, on a connection. */
+final class Removal {
+
+  private static final Sql ROOMS = Sql.of("people", "rooms_to_leave");
+  private static final Sql FORGET = Sql.of("people", "forget_person");
+  private static final Sql FORGET_TRACES = Sql.of("people", "forget_traces");
+  private static final Sql ROOMS_EVER = Sql.of("people", "rooms_ever");
+  private static final Sql SOME_MESSAGES = Sql.of("people", "some_messages");
+
+  private final Connection connection;
+  private final @Nullable Remote remote;
+  private final UserId user;
+
+  /**
+   * @param remote null where all messages lie in the database
+   */
+  Removal(Connection connection, @Nullable Remote remote, UserId user) {
+    this.connection = connection;
+    this.remote = remote;
+    this.user = user;
+  }
+
+  /** Leaves every group and channel, which pass to others where the user owned them. */
+  List<Departure> leaveRooms(Instant now) throws SQLException {
+    List<Departure> left = new ArrayList<>();
+    for (RoomId room : rooms(ROOMS)) {
+      MembershipChange change = new MembershipChange(connection, room, user);
+      left.add(new Departure(room, change.remove(user, now)));
+    }
+    return left;
+  }
+
+  /** The rooms that the user is or was in. */
+  List<RoomId> roomsEver() throws SQLException {
+    return rooms(ROOMS_EVER);
+  }
+
+  private List<RoomId> rooms(Sql sql) throws SQLException {
+    try (Query statement = sql.on(connection)) {
+      statement.set("user_id", user.value());
+      return statement.all(row -> new RoomId(row.getLong(1)));
+    }
+  }
+
+  /** What is left is who wrote which message, without a name. */
+  void forget() throws SQLException {
+    for (Sql sql : List.of(FORGET, FORGET_TRACES)) {
+      try (Query statement = sql.on(connection)) {
+        statement.set("user_id", user.value());
+        statement.update();
+      }
+    }
+  }
+
+  /** Deletes some messages of a room; returns how many. */
+  int deleteMessages(RoomId room, int limit, Instant now) throws SQLException {
+    List<Wanted> deletions;
+    try (Query statement = SOME_MESSAGES.on(connection)) {
+      statement.set("room_id", room.value());
+      statement.set("user_id", user.value());
+      statement.set("limit", limit);
+      deletions = statement.all(row -> deletion(room, row.getLong(1), now));
+    }
+    new ChangeBatch(connection, remote).apply(deletions);
+    return deletions.size();
+  }
+
+  /** Deletes those of some messages that the user wrote. */
+  void delete(List<Message> messages, Instant now) throws SQLException {
+    List<Wanted> deletions =
+        messages.stream()
+            .filter(message -> message.userId().equals(user) && !message.isDeleted())
+            .map(message -> deletion(message.roomId(), message.seq(), now))
+            .toList();
+    if (!deletions.isEmpty()) {
+      new ChangeBatch(connection, remote).apply(deletions);
+    }
+  }
+
+  private Wanted deletion(RoomId room, long seq, Instant now) {
+    return new Wanted(room, seq, user, new Change.Delete(), false, Instant.EPOCH, now);
+  }
+}

@@ -1,0 +1,194 @@
+package io.kodama.feature.users.csv;
+
+import io.kodama.core.auth.AccountRules;
+import io.kodama.feature.users.csv.Columns.Kind;
+import io.kodama.feature.users.csv.Table.Row;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Who stands in a list. */
+public final class Roster {
+
+  /** People in a list. */
+  public static final int MOST = 1_000;
+
+  /** Rows that may stand around them. */
+  private static final int SPARE = 100;
+
+  private static final Set<String> NO =
+      Set.of("no", "false", "0", "0.0", "いいえ", "無効", "inactive", "disabled");
+  private static final Set<String> YES = Set.of("yes", "true", "1", "1.0", "はい", "blocked");
+  private static final Set<String> GONE =
+      Set.of(
+          "deactivated",
+          "inactive",
+          "disabled",
+          "suspended",
+          "archived",
+          "deleted",
+          "退職",
+          "無効",
+          "停止");
+
+  /** Names in the row of sums that a spreadsheet may have below its users. */
+  private static final Set<String> TOTALS = Set.of("total", "totals", "sum", "合計", "総計", "計");
+
+  /** The scripts of names that put the family name first. */
+  private static final Pattern EAST_ASIAN =
+      Pattern.compile("[\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}\\p{IsHangul}]");
+
+  /** What copying an address from a web page or an email adds to it. */
+  private static final Pattern COPIED = Pattern.compile("^mailto:|\\p{Cf}");
+
+  /** Marks the sign-in name of a guest in Microsoft Entra, which is not an email address. */
+  private static final String EXTERNAL = "#EXT#";
+
+  private Roster() {}
+
+  /** Why somebody in a list is left out. */
+  public enum Reason {
+    /** Stands in the list before. */
+    DUPLICATE,
+    DEACTIVATED,
+    BOT,
+    /** What stands there for an e-mail address is none. */
+    BAD_ADDRESS,
+    /** Neither a name nor an address. */
+    NOBODY
+  }
+
+  /**
+   * @param line of the file, from 1
+   * @param leftOut null for who is to come
+   * @param isGuest whether the list marks the user as a guest of the organization
+   */
+  public record Entry(
+      long line, String name, @Nullable String email, @Nullable Reason leftOut, boolean isGuest) {
+
+    /** Creates an entry that is not a guest. */
+    public Entry(long line, String name, @Nullable String email, @Nullable Reason leftOut) {
+      this(line, name, email, leftOut, false);
+    }
+  }
+
+  /** What came of reading a list. */
+  public sealed interface Result {
+    record People(Encoding encoding, List<Entry> entries) implements Result {}
+
+    /** The bytes are no text in any encoding, or not in the one that was named. */
+    record NoText() implements Result {}
+
+    /** No row has headings that tell of people. */
+    record NoHeading() implements Result {}
+
+    record TooMany() implements Result {}
+  }
+
+  /**
+   * @param wanted null to find it out
+   */
+  public static Result read(byte[] bytes, @Nullable Encoding wanted) {
+    Encoding encoding = wanted == null ? Encoding.of(bytes).orElse(null) : wanted;
+    String text = encoding == null ? null : encoding.read(bytes).orElse(null);
+    if (encoding == null || text == null) {
+      return new Result.NoText();
+    }
+    record Reading(Table table, Columns columns) {}
+    Optional<Reading> best =
+        Table.SEPARATORS.stream()
+            .map(separator -> Table.read(text, separator, MOST + SPARE))
+            .flatMap(table -> Columns.find(table).stream().map(found -> new Reading(table, found)))
+            .max(Comparator.comparingInt(reading -> reading.columns().size()));
+    if (best.isEmpty()) {
+      return new Result.NoHeading();
+    }
+    Columns columns = best.get().columns();
+    List<Row> rows = best.get().table().rows();
+    List<Row> people = rows.subList(columns.heading + 1, rows.size());
+    return people.size() > MOST
+        ? new Result.TooMany()
+        : new Result.People(encoding, entries(people, columns));
+  }
+
+  private static List<Entry> entries(List<Row> rows, Columns columns) {
+    Set<String> seen = new HashSet<>();
+    List<Entry> entries = new ArrayList<>(rows.size());
+    for (Row row : rows) {
+      entries.add(entry(row, columns, seen));
+    }
+    return entries;
+  }
+
+  private static Entry entry(Row row, Columns columns, Set<String> seen) {
+    // Some have the address for a user name.
+    String written =
+        Stream.of(Kind.EMAIL, Kind.PRINCIPAL, Kind.USERNAME)
+            .flatMap(kind -> columns.all(row, kind))
+            .filter(text -> text.indexOf('@') >= 0 || text.indexOf('＠') >= 0)
+            .filter(text -> !text.contains(EXTERNAL))
+            .findFirst()
+            .orElse(columns.of(row, Kind.EMAIL));
+    String email = AccountRules.email(COPIED.matcher(written).replaceAll("")).orElse(null);
+    String name = name(row, columns);
+    Reason reason = reason(row, columns, name, written, email);
+    if (reason == null && email != null && !seen.add(email.toLowerCase(Locale.ROOT))) {
+      reason = Reason.DUPLICATE;
+    }
+    return new Entry(row.line(), name, email, reason, isGuest(row, columns));
+  }
+
+  /** Slack has "Multi-Channel Guest" and "Single-Channel Guest"; Entra has "Guest". */
+  private static boolean isGuest(Row row, Columns columns) {
+    String words = word(row, columns, Kind.STATUS) + " " + word(row, columns, Kind.TYPE);
+    return words.contains("guest")
+        || words.contains("ゲスト")
+        || columns.of(row, Kind.PRINCIPAL).contains(EXTERNAL);
+  }
+
+  /** Returns a cell in lower case and without full-width forms. */
+  private static String word(Row row, Columns columns, Kind kind) {
+    return Normalizer.normalize(columns.of(row, kind), Normalizer.Form.NFKC)
+        .toLowerCase(Locale.ROOT);
+  }
+
+  private static String name(Row row, Columns columns) {
+    String family = columns.of(row, Kind.FAMILY);
+    String given = columns.of(row, Kind.GIVEN);
+    boolean isFamilyFirst = EAST_ASIAN.matcher(family + given).find();
+    String both = (isFamilyFirst ? family + " " + given : given + " " + family).strip();
+    return Stream.of(columns.of(row, Kind.NAME), both, columns.of(row, Kind.USERNAME))
+        .filter(text -> !text.isEmpty())
+        .findFirst()
+        .map(text -> Normalizer.normalize(text, Normalizer.Form.NFC))
+        .orElse("");
+  }
+
+  private static @Nullable Reason reason(
+      Row row, Columns columns, String name, String written, @Nullable String email) {
+    String status = word(row, columns, Kind.STATUS);
+    if (status.equals("bot")) {
+      return Reason.BOT;
+    }
+    if (GONE.contains(status)
+        || NO.contains(word(row, columns, Kind.ENABLED))
+        || YES.contains(word(row, columns, Kind.BLOCKED))) {
+      return Reason.DEACTIVATED;
+    }
+    if (email == null && !written.isEmpty()) {
+      return Reason.BAD_ADDRESS;
+    }
+    boolean isName =
+        name.codePoints().anyMatch(Character::isLetterOrDigit)
+            && !TOTALS.contains(name.toLowerCase(Locale.ROOT));
+    return !isName && email == null ? Reason.NOBODY : null;
+  }
+}

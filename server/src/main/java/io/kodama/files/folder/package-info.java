@@ -1,5 +1,0 @@
-/** Files in a folder: of one process, or of a disk that all of a cluster share. */
-@NullMarked
-package io.kodama.files.folder;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Files in a store that speaks S3, each under its id; a smaller picture has its width behind that.
- */
-@NullMarked
-package io.kodama.files.s3;
-
-import org.jspecify.annotations.NullMarked;

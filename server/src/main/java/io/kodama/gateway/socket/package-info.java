@@ -1,5 +1,0 @@
-/** What goes to a client's socket: WebSocket frames, and the queue of those that wait. */
-@NullMarked
-package io.kodama.gateway.socket;
-
-import org.jspecify.annotations.NullMarked;

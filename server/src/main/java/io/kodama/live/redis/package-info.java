@@ -1,8 +1,0 @@
-/**
- * Adapter: live events over Redis pub/sub, one channel for each room that somebody watches. {@link
- * io.kodama.live.redis.RedisLiveBus} lists what it keeps there.
- */
-@NullMarked
-package io.kodama.live.redis;
-
-import org.jspecify.annotations.NullMarked;

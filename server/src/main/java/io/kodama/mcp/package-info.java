@@ -1,8 +1,0 @@
-/**
- * Around the API: how assistants speak, the Model Context Protocol. What they may do comes from
- * elsewhere.
- */
-@NullMarked
-package io.kodama.mcp;
-
-import org.jspecify.annotations.NullMarked;

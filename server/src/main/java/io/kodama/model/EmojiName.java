@@ -1,0 +1,39 @@
+package io.kodama.model;
+
+import java.text.Normalizer;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * What an emoji of the server is called: 2 to 30 letters, digits, {@code _}, {@code +} and {@code
+ * -}, in any script, with one letter at least, so that no time of day is one. Capital and wide
+ * letters are small and narrow ones. Between colons it is a reaction.
+ */
+public record EmojiName(String text) {
+
+  private static final Pattern FORM = Pattern.compile("(?=.*\\p{L})[\\p{L}\\p{M}\\p{N}_+-]+");
+
+  private static final int SHORTEST = 2;
+  private static final int LONGEST = ReactionText.MAX_CODE_POINTS - 2;
+
+  /** Also with colons around it; empty when it can be none. */
+  public static Optional<EmojiName> of(String text) {
+    if (text.length() > 4 * LONGEST) {
+      return Optional.empty();
+    }
+    String name =
+        Normalizer.normalize(text, Normalizer.Form.NFKC)
+            .toLowerCase(Locale.ROOT)
+            .replaceFirst("^:(.*):$", "$1");
+    int length = name.codePointCount(0, name.length());
+    return length >= SHORTEST && length <= LONGEST && FORM.matcher(name).matches()
+        ? Optional.of(new EmojiName(name))
+        : Optional.empty();
+  }
+
+  @Override
+  public String toString() {
+    return text;
+  }
+}

@@ -1,0 +1,176 @@
+package io.kodama.model;
+
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Where a text may name somebody as {@code @name}, without regard to case and width. Who has one of
+ * the names only the store knows; the longest of a place counts. Any thread.
+ */
+public final class Mentions {
+
+  /** Names everybody but the writer. */
+  public static final String ALL = "all";
+
+  /** The longest user name, in code points. */
+  private static final int MAX_NAME = 64;
+
+  private Mentions() {}
+
+  /**
+   * A place in a text that may name somebody.
+   *
+   * @param from where {@code @} stands, in code points
+   * @param names the longest first
+   */
+  public record Place(int from, List<Name> names) {}
+
+  /**
+   * @param text in the form in which names are compared
+   * @param to where the name ends, in code points
+   */
+  public record Name(String text, int to) {}
+
+  /**
+   * The places of a text. Before {@code @} stands no ASCII letter or digit, as in an e-mail
+   * address, and a name does not end within a run of ASCII letters, digits and {@code _}; other
+   * scripts, which have no spaces, may stand right before and after. {@linkplain TextSpans Code and
+   * addresses} contain no mentions.
+   */
+  public static List<Place> in(String text) {
+    if (text.indexOf('@') < 0 && text.indexOf('＠') < 0) {
+      return List.of();
+    }
+    List<Place> places = new ArrayList<>();
+    BitSet literal = TextSpans.offsets(TextSpans.in(text));
+    int codePoints = 0;
+    for (int at = 0; at < text.length(); at++) {
+      char c = text.charAt(at);
+      if (narrow(c) == '@' && mayStartAt(text, at) && !literal.get(at)) {
+        List<Name> names = namesAt(text, at + 1, codePoints + 1);
+        if (!names.isEmpty()) {
+          places.add(new Place(codePoints, names));
+        }
+      }
+      codePoints += Character.isLowSurrogate(c) ? 0 : 1;
+    }
+    return places;
+  }
+
+  /**
+   * Whom a text names: in each place the one with the longest name there.
+   *
+   * @param known who has which name; {@link #ALL} is nobody's
+   */
+  public static List<Mention> of(List<Place> places, Map<String, Optional<UserId>> known) {
+    List<Mention> mentions = new ArrayList<>(0);
+    for (Place place : places) {
+      for (Name name : place.names()) {
+        Optional<UserId> user = known.get(name.text());
+        if (user != null) {
+          mentions.add(new Mention(place.from(), name.to(), user.orElse(null)));
+          break;
+        }
+      }
+    }
+    return List.copyOf(mentions);
+  }
+
+  /**
+   * Returns whether a text contains {@code @all} as a mention. A member with a longer name, such as
+   * {@code all.hands}, may still take precedence.
+   */
+  public static boolean mayNameAll(String text) {
+    if (text.indexOf('@') < 0 && text.indexOf('＠') < 0) {
+      return false;
+    }
+    BitSet literal = null;
+    for (int at = 0; at + ALL.length() < text.length(); at++) {
+      if (narrow(text.charAt(at)) == '@' && mayStartAt(text, at) && isAllAt(text, at + 1)) {
+        literal = literal == null ? TextSpans.offsets(TextSpans.in(text)) : literal;
+        if (!literal.get(at)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean mayStartAt(String text, int at) {
+    return at == 0 || !isLetterOrDigit(narrow(text.charAt(at - 1)));
+  }
+
+  private static boolean isAllAt(String text, int start) {
+    for (int i = 0; i < ALL.length(); i++) {
+      if (Character.toLowerCase(narrow(text.charAt(start + i))) != ALL.charAt(i)) {
+        return false;
+      }
+    }
+    return mayEndAt(text, start + ALL.length());
+  }
+
+  private static List<Name> namesAt(String text, int start, int startInCodePoints) {
+    List<Name> names = new ArrayList<>();
+    int end = start;
+    int to = startInCodePoints;
+    while (end < text.length() && mayStandInName(text.codePointAt(end))) {
+      end += Character.charCount(text.codePointAt(end));
+      to++;
+      if (mayEndAt(text, end)) {
+        String name =
+            Normalization.of(text.substring(start, end), Normalizer.Form.NFKC)
+                .toLowerCase(Locale.ROOT);
+        if (name.codePointCount(0, name.length()) > MAX_NAME) {
+          break;
+        }
+        names.addFirst(new Name(name, to));
+      }
+    }
+    return names;
+  }
+
+  private static boolean mayEndAt(String text, int end) {
+    if (end == text.length()) {
+      return true;
+    }
+    int next = text.codePointAt(end);
+    return !isPartOfLetter(next)
+        && !(isInRun(narrow(text.charAt(end - 1))) && isInRun(narrow(next)));
+  }
+
+  private static boolean mayStandInName(int c) {
+    int narrow = narrow(c);
+    return Character.isLetterOrDigit(c)
+        || isPartOfLetter(c)
+        || narrow == '.'
+        || narrow == '_'
+        || narrow == '-';
+  }
+
+  /** Marks, and the sound marks of half-width katakana. */
+  private static boolean isPartOfLetter(int c) {
+    int type = Character.getType(c);
+    return type == Character.NON_SPACING_MARK
+        || type == Character.COMBINING_SPACING_MARK
+        || c == 'ﾞ'
+        || c == 'ﾟ';
+  }
+
+  private static boolean isInRun(int c) {
+    return isLetterOrDigit(c) || c == '_';
+  }
+
+  private static boolean isLetterOrDigit(int c) {
+    return c < 0x80 && Character.isLetterOrDigit(c);
+  }
+
+  /** The ASCII character of a full-width one; others as they are. */
+  private static int narrow(int c) {
+    return c >= '！' && c <= '～' ? c - '！' + '!' : c;
+  }
+}

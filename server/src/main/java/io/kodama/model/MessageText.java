@@ -1,0 +1,82 @@
+package io.kodama.model;
+
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** What may stand in a message. The one owner of these rules; any thread. */
+public final class MessageText {
+
+  /** Longest text, in Unicode code points. */
+  public static final int MAX_CODE_POINTS = 4000;
+
+  /** Longest content of any other type, in bytes of UTF-8. */
+  public static final int MAX_OTHER_BYTES = 32_768;
+
+  /** The type of a message whose sender names none. */
+  public static final String DEFAULT_TYPE = "text";
+
+  private static final Set<String> RESERVED = Set.of(Message.DELETED_TYPE, Message.FILE_TYPE);
+  private static final Pattern TYPE = Pattern.compile("[a-z0-9][a-z0-9_.-]{0,31}");
+
+  /** The verdict over a text. */
+  public enum Check {
+    OK,
+    EMPTY,
+    TOO_LONG,
+    /** A NUL character or a lone surrogate: neither can be stored nor sent as UTF-8. */
+    NOT_TEXT
+  }
+
+  private MessageText() {}
+
+  /**
+   * @param type null for {@link #DEFAULT_TYPE}
+   */
+  public static Check check(@Nullable String type, String content) {
+    if (content.isEmpty()) {
+      return Check.EMPTY;
+    }
+    int codePoints = 0;
+    int bytes = 0;
+    for (int i = 0; i < content.length(); i++, codePoints++) {
+      char c = content.charAt(i);
+      bytes += c < 0x80 ? 1 : c < 0x800 ? 2 : Character.isHighSurrogate(c) ? 4 : 3;
+      if (c == 0 || Character.isLowSurrogate(c)) {
+        return Check.NOT_TEXT;
+      }
+      if (Character.isHighSurrogate(c)) {
+        i++;
+        if (i == content.length() || !Character.isLowSurrogate(content.charAt(i))) {
+          return Check.NOT_TEXT;
+        }
+      }
+    }
+    boolean fits = isText(type) ? codePoints <= MAX_CODE_POINTS : bytes <= MAX_OTHER_BYTES;
+    return fits ? Check.OK : Check.TOO_LONG;
+  }
+
+  /**
+   * Whether a message would show as an empty bubble. Such a one is not taken any more; what was
+   * stored earlier stays. Content of other types is for programs, and theirs to judge.
+   *
+   * @param type null for {@link #DEFAULT_TYPE}
+   */
+  public static boolean isBlank(@Nullable String type, String content) {
+    return isText(type) && VisibleText.isBlank(content);
+  }
+
+  private static boolean isText(@Nullable String type) {
+    return type == null || type.equals(DEFAULT_TYPE);
+  }
+
+  /** Whether only the server gives messages this type. */
+  public static boolean isReserved(String type) {
+    return RESERVED.contains(type);
+  }
+
+  /** Whether a {@code message_type} has the allowed form: 1 to 32 of {@code a-z 0-9 _ . -}. */
+  public static boolean isType(String type) {
+    return type.equals(DEFAULT_TYPE) || TYPE.matcher(type).matches();
+  }
+}

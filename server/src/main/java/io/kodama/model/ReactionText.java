@@ -1,0 +1,105 @@
+package io.kodama.model;
+
+import java.text.Normalizer;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * What may stand in a reaction: one emoji or a word. People's keyboards write the same emoji with
+ * and without a variation selector; here each has one form, the fully qualified one of Unicode's
+ * emoji list, so that they count together.
+ */
+public final class ReactionText {
+
+  /** Longest reaction, in Unicode code points. */
+  public static final int MAX_CODE_POINTS = 32;
+
+  private static final int TEXT_STYLE = 0xFE0E;
+  private static final int EMOJI_STYLE = 0xFE0F;
+  private static final int JOINER = 0x200D;
+  private static final int KEYCAP = 0x20E3;
+  private static final int FIRST_TAG = 0xE0020;
+  private static final int LAST_TAG = 0xE007F;
+
+  /** What people see as one, of however many code points it is made. */
+  private static final Pattern ONE_SIGN = Pattern.compile("\\X");
+
+  private ReactionText() {}
+
+  /** The reaction in its one form; empty when it is none. */
+  public static Optional<String> of(String text) {
+    if (MessageText.check(null, text) != MessageText.Check.OK) {
+      return Optional.empty();
+    }
+    String normal = Normalization.of(text, Normalizer.Form.NFC);
+    String reaction = isEmoji(normal) ? qualified(normal) : normal;
+    boolean wellFormed =
+        reaction.codePointCount(0, reaction.length()) <= MAX_CODE_POINTS
+            && !VisibleText.isBlank(reaction)
+            && reaction.codePoints().noneMatch(ReactionText::isForbidden);
+    return wellFormed ? Optional.of(reaction) : Optional.empty();
+  }
+
+  /** A single emoji in its one form; empty when it is none. */
+  public static Optional<String> emoji(String text) {
+    return of(text).filter(reaction -> isEmoji(reaction) && ONE_SIGN.matcher(reaction).matches());
+  }
+
+  private static boolean isForbidden(int codePoint) {
+    return codePoint == '/'
+        || Character.isISOControl(codePoint)
+        || Character.isWhitespace(codePoint)
+        || Character.isSpaceChar(codePoint);
+  }
+
+  /** Whether it is made of emoji alone. Digits, which are parts of keycaps, are no emoji. */
+  private static boolean isEmoji(String text) {
+    int[] signs = text.codePoints().toArray();
+    boolean any = false;
+    for (int i = 0; i < signs.length; i++) {
+      boolean base = Character.isEmoji(signs[i]) && (signs[i] > 0x7F || isKeycap(signs, i));
+      if (!base && !isPart(signs[i])) {
+        return false;
+      }
+      any |= base;
+    }
+    return any;
+  }
+
+  private static boolean isKeycap(int[] signs, int place) {
+    int next = place + 1;
+    if (next < signs.length && (signs[next] == EMOJI_STYLE || signs[next] == TEXT_STYLE)) {
+      next++;
+    }
+    return next < signs.length && signs[next] == KEYCAP;
+  }
+
+  private static boolean isPart(int sign) {
+    return sign == TEXT_STYLE
+        || sign == EMOJI_STYLE
+        || sign == JOINER
+        || sign == KEYCAP
+        || Character.isEmojiModifier(sign)
+        || (sign >= FIRST_TAG && sign <= LAST_TAG);
+  }
+
+  /**
+   * With the selector behind each emoji that is text by default, unless a skin tone follows, and
+   * nowhere else.
+   */
+  private static String qualified(String text) {
+    int[] signs =
+        text.codePoints().filter(sign -> sign != TEXT_STYLE && sign != EMOJI_STYLE).toArray();
+    StringBuilder qualified = new StringBuilder(text.length() + 2);
+    for (int i = 0; i < signs.length; i++) {
+      qualified.appendCodePoint(signs[i]);
+      boolean textByDefault =
+          Character.isEmoji(signs[i]) && !Character.isEmojiPresentation(signs[i]);
+      boolean toned = i + 1 < signs.length && Character.isEmojiModifier(signs[i + 1]);
+      if (textByDefault && !toned) {
+        qualified.appendCodePoint(EMOJI_STYLE);
+      }
+    }
+    return qualified.toString();
+  }
+}

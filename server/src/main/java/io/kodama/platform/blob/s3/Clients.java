@@ -1,0 +1,65 @@
+package io.kodama.platform.blob.s3;
+
+import io.kodama.platform.config.S3Config;
+import io.kodama.platform.config.S3Config.Checksums;
+import java.util.function.Supplier;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.S3Configuration;
+
+/** Amazon's client, told everything, so that it looks for nothing on the machine or around it. */
+final class Clients {
+
+  /** No settings of another program's. */
+  static final Supplier<ProfileFile> NO_PROFILES = () -> ProfileFile.aggregator().build();
+
+  private Clients() {}
+
+  /** The client closes the credentials when it is closed. */
+  static S3Client client(S3Config config, S3Credentials credentials) {
+    boolean isChecked = config.checksums() == Checksums.ON;
+    S3ClientBuilder builder =
+        S3Client.builder()
+            .region(Region.of(config.region()))
+            .credentialsProvider(credentials)
+            .forcePathStyle(config.pathStyle())
+            .requestChecksumCalculation(
+                isChecked
+                    ? RequestChecksumCalculation.WHEN_SUPPORTED
+                    : RequestChecksumCalculation.WHEN_REQUIRED)
+            .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+            .serviceConfiguration(service(isChecked))
+            .overrideConfiguration(limits(config))
+            .httpClientBuilder(http(config));
+    config.endpoint().ifPresent(builder::endpointOverride);
+    return builder.build();
+  }
+
+  /** A body signed piece by piece is as new to some stores as a checksum behind it. */
+  private static S3Configuration service(boolean isChecked) {
+    return S3Configuration.builder()
+        .chunkedEncodingEnabled(isChecked)
+        .expectContinueEnabled(false)
+        .profileFile(NO_PROFILES)
+        .build();
+  }
+
+  static ClientOverrideConfiguration limits(S3Config config) {
+    return ClientOverrideConfiguration.builder()
+        .defaultProfileFileSupplier(NO_PROFILES)
+        .apiCallTimeout(config.timeout())
+        .build();
+  }
+
+  static UrlConnectionHttpClient.Builder http(S3Config config) {
+    return UrlConnectionHttpClient.builder()
+        .connectionTimeout(config.timeout())
+        .socketTimeout(config.timeout());
+  }
+}

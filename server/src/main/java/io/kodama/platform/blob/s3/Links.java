@@ -1,0 +1,96 @@
+package io.kodama.platform.blob.s3;
+
+import io.kodama.platform.config.S3Config;
+import java.net.URI;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4FamilyHttpSigner;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4FamilyHttpSigner.AuthLocation;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
+import software.amazon.awssdk.http.auth.spi.signer.HttpSigner;
+import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Configuration;
+import software.amazon.awssdk.services.s3.S3Utilities;
+
+/**
+ * Signed addresses in the store, good for one to two hours: within an hour a file's is the same, so
+ * that browsers keep what they have. Amazon's own {@code S3Presigner} signs with the time of the
+ * call, whatever clock it is given. Any thread; asks nobody.
+ */
+final class Links {
+
+  private static final Duration GOOD = Duration.ofHours(2);
+  private static final Duration MINIMUM_LIFETIME = Duration.ofHours(1);
+  private static final String CACHING = "private, max-age=86400, immutable";
+
+  private final AwsV4HttpSigner signer = AwsV4HttpSigner.create();
+  private final S3Utilities addresses;
+  private final S3Credentials credentials;
+  private final String bucket;
+  private final String region;
+  private final InstantSource clock;
+
+  /**
+   * @param endpoint where browsers reach the store
+   */
+  Links(S3Config config, S3Credentials credentials, URI endpoint, InstantSource clock) {
+    this.bucket = config.bucket();
+    this.region = config.region();
+    this.clock = clock;
+    this.credentials = credentials;
+    this.addresses =
+        S3Utilities.builder()
+            .region(Region.of(region))
+            .endpoint(endpoint)
+            .s3Configuration(
+                S3Configuration.builder()
+                    .pathStyleAccessEnabled(config.pathStyle())
+                    .profileFile(Clients.NO_PROFILES)
+                    .build())
+            .build();
+  }
+
+  /** Empty if the credentials expire within an hour, because a link expires with them. */
+  Optional<URI> sign(String key, String contentType, String disposition) {
+    return credentials
+        .validUntil(clock.instant().plus(MINIMUM_LIFETIME))
+        .map(identity -> sign(identity, key, contentType, disposition));
+  }
+
+  private URI sign(
+      AwsCredentialsIdentity identity, String key, String contentType, String disposition) {
+    Instant hour = clock.instant().truncatedTo(ChronoUnit.HOURS);
+    SdkHttpRequest request =
+        SdkHttpRequest.builder()
+            .method(SdkHttpMethod.GET)
+            .uri(URI.create(addresses.getUrl(file -> file.bucket(bucket).key(key)).toString()))
+            .putRawQueryParameter("response-cache-control", CACHING)
+            .putRawQueryParameter("response-content-disposition", disposition)
+            .putRawQueryParameter("response-content-type", contentType)
+            .build();
+    return signer
+        .sign(
+            signing ->
+                signing
+                    .identity(identity)
+                    .request(request)
+                    .putProperty(HttpSigner.SIGNING_CLOCK, Clock.fixed(hour, ZoneOffset.UTC))
+                    .putProperty(AwsV4HttpSigner.REGION_NAME, region)
+                    .putProperty(AwsV4FamilyHttpSigner.SERVICE_SIGNING_NAME, "s3")
+                    .putProperty(AwsV4FamilyHttpSigner.AUTH_LOCATION, AuthLocation.QUERY_STRING)
+                    .putProperty(AwsV4FamilyHttpSigner.EXPIRATION_DURATION, GOOD)
+                    .putProperty(AwsV4FamilyHttpSigner.PAYLOAD_SIGNING_ENABLED, false)
+                    .putProperty(AwsV4FamilyHttpSigner.DOUBLE_URL_ENCODE, false)
+                    .putProperty(AwsV4FamilyHttpSigner.NORMALIZE_PATH, false))
+        .request()
+        .getUri();
+  }
+}

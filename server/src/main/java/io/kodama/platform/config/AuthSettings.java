@@ -1,0 +1,63 @@
+package io.kodama.platform.config;
+
+import static io.kodama.platform.config.ValueType.duration;
+import static io.kodama.platform.config.ValueType.path;
+import static io.kodama.platform.config.ValueType.texts;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Accounts, tokens and keys. */
+final class AuthSettings {
+
+  static final Section SECTION = new Section();
+
+  static final Setting<Path> KEY_FILE =
+      SECTION.add(
+          "auth.key-file",
+          "",
+          path(),
+          "Signing keys (JWK set); made on first start. Default: keys.json in data.dir. All"
+              + " processes of a cluster need the same.");
+  static final Setting<Duration> ACCESS_TTL =
+      SECTION.add(
+          "auth.access-ttl",
+          "1h",
+          duration("10s", "1d"),
+          "How long an access token is good; open connections end with it unless renewed.");
+  static final Setting<Duration> REFRESH_TTL =
+      SECTION.add(
+          "auth.refresh-ttl",
+          "30d",
+          duration("1m", "400d"),
+          "How long a sign-in lasts without use.");
+  static final Setting<String> API_KEY =
+      SECTION.secret(
+          "api-key",
+          "",
+          "An API key for an application's backend, besides those made with `kodama apikey`.");
+  static final Setting<List<String>> ADMINS =
+      SECTION.add(
+          "auth.admins",
+          "",
+          texts(),
+          "User names that are administrators, besides the first user to register.");
+
+  private AuthSettings() {}
+
+  static AuthConfig read(Values v, Path dataDir) {
+    Path keyFile = v.get(KEY_FILE);
+    String apiKey = v.get(API_KEY);
+    int rooms = v.get(LimitSettings.ROOMS);
+    return new AuthConfig(
+        keyFile.toString().isEmpty() ? dataDir.resolve("keys.json") : keyFile,
+        v.get(ACCESS_TTL),
+        v.get(REFRESH_TTL),
+        apiKey.isEmpty() ? Optional.empty() : Optional.of(apiKey),
+        v.get(ADMINS),
+        Rate.perMinute(v.get(LimitSettings.LOGIN), v.get(LimitSettings.LOGIN_BURST)),
+        Rate.perDay(rooms, rooms));
+  }
+}

@@ -1,0 +1,269 @@
+package io.kodama.platform.config;
+
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where settings come from, the later over the earlier: defaults, a YAML file, the environment,
+ * flags. An unknown key in the file or among the flags is an error; an unknown {@code KODAMA_}
+ * variable is a warning, because an environment is shared. A secret may also stand in a file that
+ * its variable with {@code _FILE} after it names, as containers get theirs.
+ *
+ * <p>What is wrong is kept until {@link #load}, so that everything is said at once.
+ */
+public final class ConfigSources {
+
+  /** Names the file of settings where no flag does. */
+  public static final String FILE_VARIABLE = "KODAMA_CONFIG";
+
+  /** Names a folder in which embedded servers share the extracted PostgreSQL programs. */
+  public static final String POSTGRES_CACHE_VARIABLE = "KODAMA_POSTGRES_CACHE";
+
+  /** Variables that are valid although they name no setting. */
+  private static final Set<String> OTHER_VARIABLES =
+      Set.of("KODAMA_JAVA_OPTS", FILE_VARIABLE, POSTGRES_CACHE_VARIABLE);
+
+  private static final String IN_FILE = "_FILE";
+
+  /** Left by a file with the lines of Windows, or by a block of YAML; never part of a value. */
+  private static final Pattern LINE_END = Pattern.compile("[\\r\\n]+$");
+
+  private record Given(String text, String source) {}
+
+  private final Map<String, Setting<?>> known =
+      Settings.all().stream()
+          .collect(Collectors.toMap(Setting::key, s -> s, (a, b) -> a, LinkedHashMap::new));
+  private final Map<String, ProviderSettings> providers = new TreeMap<>();
+  private final Map<String, Given> given = new HashMap<>();
+  private final List<String> problems = new ArrayList<>();
+  private final Set<String> warnings = new LinkedHashSet<>();
+
+  /** Adds the settings of a YAML file. A section may come again; of a setting, the last counts. */
+  public ConfigSources file(Path file) {
+    ConfigFile read;
+    try {
+      read = ConfigFile.read(file);
+    } catch (ConfigException e) {
+      problems.addAll(e.problems());
+      return this;
+    }
+    problems.addAll(read.problems());
+    Map<String, ConfigFile.Line> before = new HashMap<>();
+    for (ConfigFile.Line line : read.lines()) {
+      ConfigFile.Line earlier = line.set() ? before.put(line.key(), line) : null;
+      if (earlier != null && !earlier.text().equals(line.text())) {
+        warnings.add(
+            "%s is written twice in %s, in lines %d and %d; the last one counts"
+                .formatted(line.key(), file, earlier.place().line(), line.place().line()));
+      }
+      add(line);
+    }
+    if (read.problems().isEmpty() && before.isEmpty()) {
+      warnings.add(file + " sets nothing: everything has its default");
+    }
+    return this;
+  }
+
+  /** There are as many providers as are named. */
+  private void meet(String provider) {
+    if (!providers.containsKey(provider)) {
+      ProviderSettings settings = new ProviderSettings(provider);
+      providers.put(provider, settings);
+      settings.all().forEach(setting -> known.put(setting.key(), setting));
+    }
+  }
+
+  private void add(ConfigFile.Line line) {
+    String source = line.place().toString();
+    ProviderSettings.idInKey(line.key()).ifPresent(this::meet);
+    Setting<?> setting = known.get(line.key());
+    if (line.set()) {
+      put(line.key(), line.text(), source);
+    } else if (setting != null && !line.text().isEmpty() && setting.takes(line.text())) {
+      warnings.add(
+          "%s: %s means 'not set' in YAML; put it in quotes if it is the value (%s)"
+              .formatted(line.key(), line.text(), source));
+    } else if (setting == null && known.keySet().stream().noneMatch(isUnder(line.key()))) {
+      warnings.add(unknown(line.key(), source));
+    }
+  }
+
+  private static Predicate<String> isUnder(String section) {
+    return key -> key.startsWith(section + ".");
+  }
+
+  /** Adds what the environment sets. */
+  public ConfigSources environment(Map<String, String> environment) {
+    environment.keySet().forEach(name -> ProviderSettings.idInVariable(name).ifPresent(this::meet));
+    Map<String, Setting<?>> byVariable =
+        known.values().stream().collect(Collectors.toMap(Setting::variable, s -> s));
+    new TreeMap<>(environment)
+        .forEach(
+            (name, value) -> {
+              Setting<?> setting = byVariable.get(name);
+              Setting<?> secret = secretOf(name, byVariable);
+              if (setting != null) {
+                put(setting.key(), value, name);
+              } else if (secret != null
+                  && !environment.getOrDefault(secret.variable(), "").isEmpty()) {
+                warnings.add(name + " is not used, because " + secret.variable() + " is set too");
+              } else if (secret != null) {
+                secretIn(value, name).ifPresent(text -> put(secret.key(), text, name));
+              } else if (name.startsWith("KODAMA_") && !OTHER_VARIABLES.contains(name)) {
+                warnings.add(
+                    name
+                        + " is set in the environment, but there is no such setting"
+                        + Names.question(name, byVariable.keySet()));
+              }
+            });
+    return this;
+  }
+
+  private static @Nullable Setting<?> secretOf(
+      String variable, Map<String, Setting<?>> byVariable) {
+    if (!variable.endsWith(IN_FILE)) {
+      return null;
+    }
+    Setting<?> setting =
+        byVariable.get(variable.substring(0, variable.length() - IN_FILE.length()));
+    return setting != null && setting.secret() ? setting : null;
+  }
+
+  private Optional<String> secretIn(String file, String variable) {
+    try {
+      return Optional.of(PlainText.of(SettingFile.read(variable, Path.of(file))).strip());
+    } catch (ConfigException e) {
+      problems.addAll(e.problems());
+    } catch (InvalidPathException e) {
+      problems.add("%s: '%s' is no path".formatted(variable, file));
+    } catch (IllegalArgumentException e) {
+      problems.add("%s: %s: %s".formatted(variable, file, e.getMessage()));
+    }
+    return Optional.empty();
+  }
+
+  /** Adds flags that somebody typed, by key. Every user of a machine may read its command lines. */
+  public ConfigSources commandLine(Map<String, String> flags) {
+    flags.forEach(
+        (key, value) -> {
+          Setting<?> setting = known.get(key);
+          if (setting != null && setting.secret() && tellsASecret(value)) {
+            problems.add(
+                "%s: a secret on a command line can be read by every user of the machine; set %s, or %s_FILE to a file that holds it"
+                    .formatted(key, setting.variable(), setting.variable()));
+          } else {
+            put(key, value, "--" + key);
+          }
+        });
+    return this;
+  }
+
+  /** An address without a password tells none. */
+  private static boolean tellsASecret(String value) {
+    return !value.isEmpty() && (!value.contains("://") || value.contains("@"));
+  }
+
+  /** Adds flags, by key. */
+  public ConfigSources flags(Map<String, String> flags) {
+    flags.forEach((key, value) -> put(key, value, "--" + key));
+    return this;
+  }
+
+  /** What should be said to the operator, though it is no error; complete after {@link #load}. */
+  public List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  /**
+   * Reads and checks everything.
+   *
+   * @throws ConfigException naming everything that is wrong, one a line
+   */
+  public Config load() {
+    return load(config -> List.of());
+  }
+
+  /**
+   * The same for somebody who looks further, at the files that are named for example.
+   *
+   * @param look says what is wrong there; each sentence begins with a key and a colon
+   */
+  public Config load(Function<Config, List<String>> look) {
+    Config config =
+        values()
+            .together(
+                all -> {
+                  Config made = Config.of(all, providers.values());
+                  look.apply(made).forEach(problem -> all.refuse(problem + placeOf(problem)));
+                  return made;
+                });
+    if (config.composition() == Composition.EMBEDDED) {
+      ServiceSettings.ADDRESSES.stream().map(Setting::key).forEach(this::warnOfUnused);
+      warnOfUnused(CassandraSettings.NODES.key());
+    }
+    return config;
+  }
+
+  /**
+   * Reads what is said of the team, for a server whose other settings stand elsewhere.
+   *
+   * @throws ConfigException naming everything that is wrong, one a line
+   */
+  public TeamChoices loadTeam() {
+    return values().together(TeamSettings::read);
+  }
+
+  private Values values() {
+    Values values = new Values(problems);
+    for (Setting<?> setting : known.values()) {
+      Given value = given.get(setting.key());
+      if (value == null) {
+        values.put(setting, setting.defaultText(), "the default");
+      } else {
+        values.put(setting, value.text(), value.source());
+      }
+    }
+    return values;
+  }
+
+  private String placeOf(String problem) {
+    Given value = given.get(problem.substring(0, problem.indexOf(':')));
+    return value == null ? "" : " (" + value.source() + ")";
+  }
+
+  private void warnOfUnused(String key) {
+    Given address = given.get(key);
+    if (address != null && !address.text().isEmpty()) {
+      warnings.add(
+          "%s is not used (%s): this server keeps everything in a database of its own, in data.dir; only composition: cluster uses other services"
+              .formatted(key, address.source()));
+    }
+  }
+
+  private void put(String key, String value, String source) {
+    if (known.containsKey(key)) {
+      given.put(key, new Given(LINE_END.matcher(value).replaceFirst(""), source));
+    } else {
+      problems.add(unknown(key, source));
+    }
+  }
+
+  private String unknown(String key, String source) {
+    return "%s: there is no such setting (%s)%s"
+        .formatted(key, source, Names.question(key, known.keySet()));
+  }
+}

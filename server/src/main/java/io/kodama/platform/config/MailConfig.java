@@ -1,0 +1,53 @@
+package io.kodama.platform.config;
+
+import java.net.URI;
+import java.util.Optional;
+
+/**
+ * The SMTP server for outgoing email.
+ *
+ * @param username empty to send without authentication
+ * @param from the sender address
+ * @param ehloName a domain name or an address literal (RFC 5321, section 4.1.3)
+ * @param oauth present to authenticate with XOAUTH2 instead of the password
+ */
+public record MailConfig(
+    String host,
+    int port,
+    Security security,
+    String username,
+    String password,
+    String from,
+    String ehloName,
+    Optional<OAuth> oauth) {
+
+  /** How the connection is kept from others. */
+  public enum Security {
+    /** It begins plain, and goes on only in TLS. */
+    STARTTLS,
+    /** TLS from the first byte. */
+    TLS,
+    /** Not at all; for a mail server on this machine. */
+    NONE
+  }
+
+  /**
+   * An OAuth 2.0 client that uses the client credentials grant.
+   *
+   * @param scope space-separated
+   */
+  public record OAuth(URI tokenUrl, String clientId, String clientSecret, String scope) {
+
+    /** Omits the secret. */
+    @Override
+    public String toString() {
+      return "OAuth[%s, %s]".formatted(tokenUrl, clientId);
+    }
+  }
+
+  /** Without the password. */
+  @Override
+  public String toString() {
+    return "MailConfig[%s:%d, %s, %s]".formatted(host, port, security, from);
+  }
+}

@@ -1,0 +1,152 @@
+package io.kodama.platform.config;
+
+import static io.kodama.platform.config.ValueType.integer;
+import static io.kodama.platform.config.ValueType.matching;
+import static io.kodama.platform.config.ValueType.maybe;
+import static io.kodama.platform.config.ValueType.oneOf;
+import static io.kodama.platform.config.ValueType.text;
+
+import java.net.IDN;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** E-mail. */
+final class MailSettings {
+
+  static final Section SECTION = new Section();
+
+  static final Setting<String> HOST =
+      SECTION.add(
+          "mail.host",
+          "",
+          matching("|[^\\s:/]+", "a name or an address"),
+          "The mail server (SMTP) that takes links for new passwords and invitations; without it"
+              + " there is no e-mail. It needs http.public-url.");
+  static final Setting<Integer> PORT =
+      SECTION.add("mail.port", "587", integer(1, 65535), "Its port: usually 587, or 465 with tls.");
+  static final Setting<MailConfig.Security> SECURITY =
+      SECTION.add(
+          "mail.security",
+          "starttls",
+          oneOf(MailConfig.Security.class),
+          "How the connection is encrypted: starttls after a plain beginning, and never without;"
+              + " tls from its first byte; none is for a mail server on this machine.");
+  static final Setting<String> USERNAME =
+      SECTION.add("mail.username", "", text(), "Who signs in there; nobody unless set.");
+  static final Setting<String> PASSWORD = SECTION.secret("mail.password", "", "Their password.");
+  static final Setting<String> FROM =
+      SECTION.add(
+          "mail.from",
+          "",
+          matching("|[^\\s@<>,;\"]+@[^\\s@<>,;\"]+", "an e-mail address"),
+          "The address that letters come from; the team's name stands before it.");
+
+  static final Setting<String> EHLO_NAME =
+      SECTION.add(
+          "mail.ehlo-name",
+          "",
+          matching(
+              "|[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?|\\[(IPv6:)?[0-9A-Fa-f:.]{2,45}\\]",
+              "such as chat.example.com"),
+          "The host name sent in the SMTP EHLO command. Defaults to the host of http.public-url.");
+  static final Setting<Optional<URI>> TOKEN_URL =
+      SECTION.add(
+          "mail.oauth.token-url",
+          "",
+          maybe(tokenUrl()),
+          "The OAuth 2.0 token endpoint. When set, the server authenticates with XOAUTH2 instead"
+              + " of a password, as mail.username or, if that is empty, as mail.from.");
+  static final Setting<String> CLIENT_ID =
+      SECTION.add("mail.oauth.client-id", "", text(), "The OAuth client (application) ID.");
+  static final Setting<String> CLIENT_SECRET =
+      SECTION.secret("mail.oauth.client-secret", "", "The OAuth client secret.");
+  static final Setting<String> SCOPE =
+      SECTION.add(
+          "mail.oauth.scope",
+          "https://outlook.office365.com/.default",
+          text(),
+          "The OAuth scopes to request, separated by spaces. The default is for Microsoft 365.");
+
+  private static final Pattern LOOPBACK =
+      Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1\\]");
+
+  private MailSettings() {}
+
+  private static ValueType<URI> tokenUrl() {
+    return new ValueType<>(
+        "an https URL",
+        text -> {
+          URI url = URI.create(text);
+          String host = url.getHost();
+          boolean secure =
+              host != null
+                  && ("https".equals(url.getScheme())
+                      || ("http".equals(url.getScheme()) && LOOPBACK.matcher(host).matches()));
+          if (!secure || url.getPort() > 65535) {
+            throw new IllegalArgumentException();
+          }
+          return url;
+        });
+  }
+
+  static Optional<MailConfig> read(Values v) {
+    String host = v.get(HOST);
+    if (host.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<MailConfig.OAuth> oauth = oauth(v);
+    return Optional.of(
+        new MailConfig(
+            host,
+            v.get(PORT),
+            v.get(SECURITY),
+            oauth.isPresent() && v.get(USERNAME).isEmpty() ? v.get(FROM) : v.get(USERNAME),
+            v.get(PASSWORD),
+            v.get(FROM),
+            v.get(EHLO_NAME).isEmpty()
+                ? v.get(HttpSettings.PUBLIC_URL).map(MailSettings::hostOf).orElse("")
+                : v.get(EHLO_NAME),
+            oauth));
+  }
+
+  private static Optional<MailConfig.OAuth> oauth(Values v) {
+    if (v.get(TOKEN_URL).isEmpty()) {
+      if (!v.get(CLIENT_ID).isEmpty() || !v.get(CLIENT_SECRET).isEmpty()) {
+        v.refuse(TOKEN_URL.key() + ": required when other mail.oauth settings are set");
+      }
+      return Optional.empty();
+    }
+    for (Setting<String> required : List.of(CLIENT_ID, CLIENT_SECRET)) {
+      if (v.get(required).isBlank()) {
+        v.refuse(required.key() + ": required when " + TOKEN_URL.key() + " is set");
+      }
+    }
+    if (!v.get(PASSWORD).isEmpty()) {
+      v.refuse(PASSWORD.key() + ": cannot be combined with " + TOKEN_URL.key() + "; remove one");
+    }
+    if (v.get(SECURITY) == MailConfig.Security.NONE && !LOOPBACK.matcher(v.get(HOST)).matches()) {
+      v.refuse(SECURITY.key() + ": none would expose the OAuth token; use starttls or tls");
+    }
+    return v.get(TOKEN_URL)
+        .map(
+            url -> new MailConfig.OAuth(url, v.get(CLIENT_ID), v.get(CLIENT_SECRET), v.get(SCOPE)));
+  }
+
+  /** Returns the URL's host in EHLO syntax. {@link URI} does not parse international names. */
+  private static String hostOf(String publicUrl) {
+    String host = publicUrl.replaceFirst("^https?://(.*@)?", "").replaceFirst("\\.?(:\\d*)?$", "");
+    if (host.startsWith("[")) {
+      return "[IPv6:" + host.substring(1);
+    }
+    if (host.matches("[\\d.]+")) {
+      return "[" + host + "]";
+    }
+    try {
+      return IDN.toASCII(host, IDN.ALLOW_UNASSIGNED);
+    } catch (IllegalArgumentException e) {
+      throw new ConfigException("http.public-url: " + host + " is not a valid host name", e);
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package io.kodama.platform.config;
+
+import java.math.BigDecimal;
+import java.text.Normalizer;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Numbers, durations and sizes as people write them: {@code 30s}, {@code 30 seconds}, {@code
+ * 1h30m}, {@code 64MiB}, {@code 64 MB}, with wide digits too. Each method throws {@link
+ * IllegalArgumentException} for anything else.
+ */
+final class Quantity {
+
+  private static final Pattern PART = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,3})?)\\s*([a-z]+)\\s*");
+  private static final Pattern SIZE = Pattern.compile("(\\d{1,12}(?:\\.\\d{1,3})?)\\s*([a-z]*)");
+  private static final Pattern BARE = Pattern.compile("\\d+");
+
+  private Quantity() {}
+
+  /** Whole, in decimal; also {@code 0x1F90} and {@code 20_000}, as YAML has them. */
+  static long number(String text) {
+    String plain = plain(text);
+    return plain.startsWith("0x") ? Long.parseLong(plain.substring(2), 16) : Long.parseLong(plain);
+  }
+
+  /** One or more numbers with a unit. */
+  static Duration duration(String text) {
+    String plain = plain(text);
+    if (BARE.matcher(plain).matches()) {
+      throw new Advice("write %ss for seconds".formatted(plain));
+    }
+    Matcher part = PART.matcher(plain);
+    Duration sum = Duration.ZERO;
+    int end = 0;
+    while (part.find() && part.start() == end) {
+      BigDecimal millis = new BigDecimal(part.group(1)).multiply(millis(part.group(2)));
+      sum = sum.plusMillis(millis.longValue());
+      end = part.end();
+    }
+    if (end == 0 || end < plain.length()) {
+      throw new IllegalArgumentException("no duration: " + text);
+    }
+    return sum;
+  }
+
+  private static BigDecimal millis(String unit) {
+    return BigDecimal.valueOf(
+        switch (unit) {
+          case "ms", "msec", "msecs", "millisecond", "milliseconds" -> 1;
+          case "s", "sec", "secs", "second", "seconds" -> 1_000;
+          case "m", "min", "mins", "minute", "minutes" -> 60_000;
+          case "h", "hr", "hrs", "hour", "hours" -> 3_600_000;
+          case "d", "day", "days" -> 86_400_000;
+          case "w", "week", "weeks" -> 604_800_000;
+          default -> throw new IllegalArgumentException("no unit of time: " + unit);
+        });
+  }
+
+  /** In bytes. A kilobyte has 1024 of them, with or without the {@code i}, as in PostgreSQL. */
+  static long bytes(String text) {
+    Matcher size = SIZE.matcher(plain(text));
+    if (!size.matches()) {
+      throw new IllegalArgumentException("no size: " + text);
+    }
+    int shift =
+        switch (size.group(2)) {
+          case "", "b", "byte", "bytes" -> 0;
+          case "k", "kb", "kib" -> 10;
+          case "m", "mb", "mib" -> 20;
+          case "g", "gb", "gib" -> 30;
+          case "t", "tb", "tib" -> 40;
+          default -> throw new IllegalArgumentException("no unit of size: " + size.group(2));
+        };
+    return new BigDecimal(size.group(1)).multiply(BigDecimal.valueOf(1L << shift)).longValue();
+  }
+
+  /** In narrow and small letters, without a mark between digits. */
+  private static String plain(String text) {
+    return Normalizer.normalize(text, Normalizer.Form.NFKC)
+        .strip()
+        .toLowerCase(Locale.ROOT)
+        .replaceAll("(?<=\\d)_(?=\\d)", "");
+  }
+
+  /** Not understood for sure; the message says how to write what was probably meant. */
+  static final class Advice extends IllegalArgumentException {
+
+    private static final long serialVersionUID = 1L;
+
+    Advice(String advice) {
+      super(advice);
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package io.kodama.platform.config;
+
+import static io.kodama.platform.config.ValueType.duration;
+import static io.kodama.platform.config.ValueType.integer;
+import static io.kodama.platform.config.ValueType.matching;
+import static io.kodama.platform.config.ValueType.maybe;
+import static io.kodama.platform.config.ValueType.oneOf;
+import static io.kodama.platform.config.ValueType.size;
+
+import io.kodama.platform.config.TeamConfig.Circle;
+import io.kodama.platform.config.TeamConfig.Registration;
+import io.kodama.platform.config.TeamConfig.RuledBy;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What administrators choose while the server runs, for who would rather have it in a file. What is
+ * set here holds, and cannot be changed there.
+ */
+final class TeamSettings {
+
+  static final Section SECTION = new Section();
+
+  private static final String LARGEST_QUOTA = "1024TiB";
+
+  static final Setting<Optional<String>> NAME =
+      SECTION.add(
+          "team.name",
+          "",
+          maybe(matching("[^\\p{Cntrl}]{1,100}", "1 to 100 characters")),
+          "What the server is called in invitations. This and the next ones, up to"
+              + " team.email-domains, are chosen by administrators while the server runs, unless"
+              + " they are set here.");
+  static final Setting<Optional<Registration>> REGISTRATION =
+      SECTION.add(
+          "team.registration",
+          "",
+          maybe(oneOf(Registration.class)),
+          "Who may make an account: anybody (unless an administrator chose otherwise), who is"
+              + " invited, or nobody.");
+  static final Setting<Optional<Circle>> INVITES =
+      SECTION.add("team.invites", "", maybe(oneOf(Circle.class)), "Who may invite others.");
+  static final Setting<Optional<Circle>> EMOJI =
+      SECTION.add(
+          "team.emoji", "", maybe(oneOf(Circle.class)), "Who may add emoji of the server's own.");
+  static final Setting<Optional<Duration>> EDIT_WINDOW =
+      SECTION.add(
+          "team.edit-window",
+          "",
+          maybe(duration("0s", "3650d")),
+          "How long messages can be edited; 0s, as when nobody chose: always.");
+  static final Setting<Optional<Long>> MAX_FILE_SIZE =
+      SECTION.add(
+          "files.max-size",
+          "",
+          maybe(size("1", "1024GiB")),
+          "Largest file that people can send; 100MiB when nobody chose.");
+
+  static final Setting<Optional<Long>> FILE_QUOTA =
+      SECTION.add(
+          "files.quota",
+          "",
+          maybe(size("0", LARGEST_QUOTA)),
+          "How much room the files of everybody may take together; 0, as when nobody chose: as much"
+              + " as there is.");
+  static final Setting<Optional<Long>> FILE_QUOTA_PER_PERSON =
+      SECTION.add(
+          "files.quota-per-person",
+          "",
+          maybe(size("0", LARGEST_QUOTA)),
+          "How much room the files that one person sent may take; 0, as when nobody chose: any.");
+
+  static final Setting<Optional<Integer>> RETENTION_DAYS =
+      SECTION.add(
+          "team.retention-days",
+          "",
+          maybe(integer(0, 36_500)),
+          "For how many days messages are kept; 0, as when nobody chose: for good. A room may have"
+              + " a rule of its own.");
+  static final Setting<Optional<RuledBy>> ROOM_RETENTION =
+      SECTION.add(
+          "team.room-retention",
+          "",
+          maybe(oneOf(RuledBy.class)),
+          "Who may give a room a rule of its own: administrators only, or its owner too.");
+
+  static final Setting<Optional<List<String>>> EMAIL_DOMAINS =
+      SECTION.add(
+          "team.email-domains",
+          "",
+          maybe(emailDomains()),
+          "Where anybody may register: whose e-mail addresses they have to prove, by a link that is"
+              + " sent there; *, as when nobody chose: none. It needs mail.host.");
+
+  private TeamSettings() {}
+
+  private static ValueType<List<String>> emailDomains() {
+    return new ValueType<>(
+        "* or a list such as example.com",
+        text ->
+            text.strip().equals("*")
+                ? List.of()
+                : Arrays.stream(text.split(","))
+                    .map(
+                        one ->
+                            TeamConfig.emailDomain(one).orElseThrow(IllegalArgumentException::new))
+                    .distinct()
+                    .toList());
+  }
+
+  static TeamChoices read(Values v) {
+    return new TeamChoices(
+        v.get(NAME),
+        v.get(REGISTRATION),
+        v.get(INVITES),
+        v.get(EMOJI),
+        v.get(EDIT_WINDOW),
+        v.get(MAX_FILE_SIZE),
+        v.get(RETENTION_DAYS),
+        v.get(ROOM_RETENTION),
+        v.get(EMAIL_DOMAINS),
+        v.get(FILE_QUOTA),
+        v.get(FILE_QUOTA_PER_PERSON));
+  }
+}

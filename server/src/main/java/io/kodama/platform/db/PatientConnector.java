@@ -1,0 +1,115 @@
+package io.kodama.platform.db;
+
+import io.kodama.platform.config.ConfigException;
+import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.runtime.Backoff;
+import io.kodama.platform.runtime.HostLookup;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.random.RandomGenerator;
+import org.postgresql.ds.PGSimpleDataSource;
+import org.postgresql.util.PSQLState;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Where the pool gets its connections: tries until there is one. The pool by itself would pause for
+ * longer and longer, up to five seconds, and everybody would wait for the end of that pause when
+ * the database has long been back. Called on the pool's own threads, which it interrupts when it is
+ * closed.
+ */
+public final class PatientConnector extends PGSimpleDataSource {
+
+  private static final long serialVersionUID = 1L;
+  private static final Logger LOG = LoggerFactory.getLogger(PatientConnector.class);
+  private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
+
+  @SuppressWarnings("serial") // nobody stores a connector
+  private final ReachableHosts reachable = new ReachableHosts(new HostLookup());
+
+  private final String setting;
+  private final Duration statementTimeout;
+  private volatile boolean isPoolingChecked;
+
+  /**
+   * @param setting the name of the setting that holds the URL, for error messages
+   */
+  public PatientConnector(DbConfig config, String setting) {
+    this.setting = setting;
+    this.statementTimeout = config.timeout();
+    setURL(config.url());
+    setUser(config.user());
+    setPassword(config.password());
+    // The server gives up first.
+    setSocketTimeout((int) (config.timeout().toSeconds() * 3 / 2));
+    setConnectTimeout(5);
+    setTcpKeepAlive(true);
+    setApplicationName("kodama");
+    // Else the row that a constraint refuses would stand in the exception, and then in a log.
+    setLogServerErrorDetail(false);
+  }
+
+  /**
+   * Checks that each connection keeps its database session, unless a check has already passed.
+   *
+   * @throws ConfigException if a connection pooler shares sessions between clients
+   */
+  public void requireSessionPooling() throws SQLException {
+    if (!isPoolingChecked) {
+      if (!SessionPooling.keepsSessions(this::open)) {
+        throw new ConfigException(setting + ": " + SessionPooling.REQUIRED, null);
+      }
+      isPoolingChecked = true;
+    }
+  }
+
+  /** Repeats that check before the next connection opens. */
+  public void recheckPooling() {
+    isPoolingChecked = false;
+  }
+
+  private Connection connect() throws SQLException {
+    requireSessionPooling();
+    Connection connection = open();
+    try {
+      SessionSettings.apply(connection, statementTimeout);
+      SessionPooling.mark(connection);
+      return connection;
+    } catch (SQLException | RuntimeException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  private Connection open() throws SQLException {
+    return DriverManager.getConnection(reachable.in(getUrl()), getUser(), getPassword());
+  }
+
+  @Override
+  public Connection getConnection() throws SQLException {
+    Backoff backoff =
+        new Backoff(Duration.ofMillis(50), LONGEST_PAUSE, RandomGenerator.getDefault());
+    boolean told = false;
+    while (true) {
+      try {
+        return connect();
+      } catch (ConfigException e) {
+        // Not a brief outage, so the pool's slower retries are enough.
+        LOG.error("no connection to PostgreSQL: {}", e.getMessage());
+        throw new SQLException(e.getMessage(), PSQLState.CONNECTION_REJECTED.getState(), e);
+      } catch (SQLException e) {
+        if (!told) {
+          LOG.warn("no connection to PostgreSQL, trying on: {}", e.getMessage());
+          told = true;
+        }
+        LockSupport.parkNanos(backoff.next().toNanos());
+        if (Thread.currentThread().isInterrupted()) {
+          throw e;
+        }
+      }
+    }
+  }
+}

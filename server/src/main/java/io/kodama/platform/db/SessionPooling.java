@@ -1,0 +1,101 @@
+package io.kodama.platform.db;
+
+import io.kodama.core.store.postgres.RemoteNumbers;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import org.postgresql.PGConnection;
+
+/**
+ * Detects a connection pooler that moves a client between database sessions, as PgBouncer does in
+ * transaction and statement mode. {@link SessionSettings}, prepared statements and {@link
+ * RemoteNumbers} all require one session per connection.
+ *
+ * <p>Poolers do not report their mode to clients, so each connection stores a mark in its session
+ * and reads it back in later transactions. All connections must be in autocommit mode.
+ */
+public final class SessionPooling {
+
+  /** Explains a failed check, after the name of the setting that holds the URL. */
+  public static final String REQUIRED =
+      "the connection pooler at this address shares database sessions between clients"
+          + " (transaction or statement pooling), so durable commits and lock timeouts cannot be"
+          + " guaranteed. Set pool_mode = session for Kodama's database or user, or connect to"
+          + " PostgreSQL directly";
+
+  private static final Sql BACKEND_PID = Sql.of("database", "backend_pid");
+  private static final Sql MARK = Sql.of("database", "mark_session");
+  private static final Sql READ_MARK = Sql.of("database", "session_mark");
+
+  /** An idle pooler fails the first round; a busy one may return the same session by chance. */
+  private static final int ROUNDS = 16;
+
+  private SessionPooling() {}
+
+  /** Opens a connection, which the caller closes. */
+  interface Connector {
+    Connection open() throws SQLException;
+  }
+
+  /** Returns whether connections keep their sessions. Opens up to two connections meanwhile. */
+  static boolean keepsSessions(Connector connector) throws SQLException {
+    try (Connection first = connector.open()) {
+      if (isDirect(first)) {
+        return true;
+      }
+      try (Connection second = connector.open()) {
+        return keepSessions(first, second);
+      }
+    }
+  }
+
+  /** A pooler announces a process ID of its own when the connection opens. */
+  private static boolean isDirect(Connection connection) throws SQLException {
+    try (Query query = BACKEND_PID.on(connection)) {
+      return query.one(row -> row.getInt(1)).orElseThrow() == driver(connection).getBackendPID();
+    }
+  }
+
+  private static boolean keepSessions(Connection first, Connection second) throws SQLException {
+    mark(first);
+    mark(second);
+    for (int round = 0; round < ROUNDS; round++) {
+      // Strict alternation would pass a pooler that rotates between two sessions.
+      for (Connection connection : List.of(first, first, second)) {
+        if (!hasOwnMark(connection)) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  /** Stores the connection's mark in its current session. */
+  static void mark(Connection connection) throws SQLException {
+    try (Query query = MARK.on(connection)) {
+      query.set("mark", markOf(connection));
+      query.run();
+    }
+  }
+
+  /** Returns whether the connection still uses the session that it marked. */
+  public static boolean hasOwnMark(Connection connection) throws SQLException {
+    PGConnection driver = driver(connection);
+    int threshold = driver.getPrepareThreshold();
+    driver.setPrepareThreshold(0); // a named statement would be missing in another session
+    try (Query query = READ_MARK.on(connection)) {
+      return query.one(row -> row.getString(1)).orElseThrow().equals(markOf(connection));
+    } finally {
+      driver.setPrepareThreshold(threshold);
+    }
+  }
+
+  private static String markOf(Connection connection) throws SQLException {
+    PGConnection driver = driver(connection);
+    return driver.getBackendPID() + "-" + System.identityHashCode(driver);
+  }
+
+  private static PGConnection driver(Connection connection) throws SQLException {
+    return connection.unwrap(PGConnection.class);
+  }
+}

@@ -1,0 +1,31 @@
+package io.kodama.platform.db;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+
+/**
+ * The settings of every pooled database session. They are applied with one statement when the
+ * connection opens, because PgBouncer and RDS Proxy reject or drop startup options.
+ */
+public final class SessionSettings {
+
+  /**
+   * PostgreSQL ends a session that is idle in a transaction for this long, which releases the room
+   * locks of a paused process.
+   */
+  public static final Duration IDLE_IN_TRANSACTION = Duration.ofSeconds(5);
+
+  private static final Sql CONFIGURE = Sql.of("database", "configure_session");
+
+  private SessionSettings() {}
+
+  /** Applies the settings to a connection in autocommit mode. */
+  static void apply(Connection connection, Duration statementTimeout) throws SQLException {
+    try (Query query = CONFIGURE.on(connection)) {
+      query.set("statement_timeout", String.valueOf(statementTimeout.toMillis()));
+      query.set("idle_timeout", String.valueOf(IDLE_IN_TRANSACTION.toMillis()));
+      query.run();
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package io.kodama.platform.db.embedded;
+
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Reads all that a database has, which PostgreSQL compares with the checksum of each page. */
+public final class DatabaseCheck {
+
+  private static final String MESSAGES = "messages";
+
+  private static final Sql READ_ALL = Sql.of("copy", "read_all");
+  private static final Sql COUNT = Sql.of("copy", "count_rows");
+
+  private DatabaseCheck() {}
+
+  /**
+   * Starts the database of a folder for the time of it.
+   *
+   * @return how many messages there are
+   * @throws IOException when something cannot be read
+   */
+  public static long run(Path dataFolder) throws IOException {
+    try (EmbeddedPostgres postgres = EmbeddedPostgres.start(dataFolder);
+        Connection connection =
+            DriverManager.getConnection(postgres.jdbcUrl(), postgres.user(), postgres.password())) {
+      ask(connection, READ_ALL);
+      return ask(connection, COUNT).getOrDefault(MESSAGES, 0L);
+    } catch (SQLException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private static Map<String, Long> ask(Connection connection, Sql sql) throws SQLException {
+    Map<String, Long> answers = new HashMap<>();
+    try (Query query = sql.on(connection)) {
+      query.all(row -> answers.put(row.getString(1), row.getLong(2)));
+    }
+    return answers;
+  }
+}

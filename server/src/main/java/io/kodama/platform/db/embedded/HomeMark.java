@@ -1,0 +1,48 @@
+package io.kodama.platform.db.embedded;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells a data folder from a copy of it: the number that its file system gave it is written down
+ * inside. Who copies the folder of a server that runs has files of different moments, which may
+ * look well for a long time.
+ */
+final class HomeMark {
+
+  private static final Logger LOG = LoggerFactory.getLogger(HomeMark.class);
+
+  private final Path data;
+  private final Path file;
+
+  HomeMark(PostgresFolder folder) {
+    this.data = folder.data();
+    this.file = folder.path().resolve("home");
+  }
+
+  /** Says so where somebody copied what was not stopped. Before the database starts. */
+  boolean warnOfCopy() throws IOException {
+    boolean wasStopped = !Files.exists(data.resolve("postmaster.pid"));
+    if (wasStopped || !Files.exists(file) || Files.readString(file).strip().equals(number())) {
+      return false;
+    }
+    LOG.warn(
+        "{} is a copy, made while its server ran or after that had been killed. If it ran, messages may be missing here or damaged: use a copy that 'kodama backup' made instead",
+        data.resolve("../..").normalize());
+    return true;
+  }
+
+  /** This is where the data is at home. */
+  void write() throws IOException {
+    if (!Files.exists(file) || !Files.readString(file).strip().equals(number())) {
+      Files.writeString(file, number() + "\n");
+    }
+  }
+
+  private String number() throws IOException {
+    return String.valueOf(Files.getAttribute(data, "unix:ino"));
+  }
+}

@@ -1,0 +1,48 @@
+package io.kodama.platform.db.embedded;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Makes the data folder of a new PostgreSQL, by its own program. */
+final class Initdb {
+
+  private Initdb() {}
+
+  /**
+   * @param bin its programs
+   * @param unprivileged what stands before the command, see {@link Unprivileged}
+   * @param data is not there yet, or empty; beside it stands the log of this
+   * @param password a file
+   */
+  static void run(Path bin, List<String> unprivileged, Path data, Path password)
+      throws IOException {
+    List<String> command = new ArrayList<>(unprivileged);
+    command.addAll(
+        List.of(
+            bin.resolve("initdb").toString(),
+            "--pgdata=" + data,
+            "--username=" + RunningPostgres.USER,
+            "--pwfile=" + password,
+            "--auth=scram-sha-256",
+            "--encoding=UTF8",
+            "--locale=C",
+            "--data-checksums"));
+    PostgresLog log = new PostgresLog(data.resolveSibling("initdb.log"), 0);
+    Process initdb =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(log.file().toFile())
+            .start();
+    try {
+      if (initdb.waitFor() != 0) {
+        throw new IOException("its data folder could not be made: " + log.reason());
+      }
+    } catch (InterruptedException e) {
+      initdb.destroy();
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while the data folder was created", e);
+    }
+  }
+}

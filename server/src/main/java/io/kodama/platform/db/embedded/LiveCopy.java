@@ -1,0 +1,210 @@
+package io.kodama.platform.db.embedded;
+
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Copies the data of an embedded PostgreSQL that runs, in the way that its manual describes
+ * ("Making a base backup using the low level API"): the files as they are, though they change
+ * meanwhile, and the log of those changes, from which the first start of the copy makes one moment
+ * of them. It needs none of PostgreSQL's own programs.
+ */
+public final class LiveCopy {
+
+  /** What a copy is written to. */
+  public interface Target {
+
+    /**
+     * @param name with slashes; ends with one where it is a folder
+     * @param size how many bytes are to come
+     */
+    void add(String name, long size, InputStream content) throws IOException;
+  }
+
+  /**
+   * Folders whose content means something to the server that runs alone, or is copied at the end.
+   */
+  private static final Set<String> EMPTY =
+      Set.of(
+          "pg_dynshmem",
+          "pg_notify",
+          "pg_replslot",
+          "pg_serial",
+          "pg_snapshots",
+          "pg_stat_tmp",
+          "pg_subtrans",
+          "pg_wal");
+
+  private static final Pattern NOT_COPIED =
+      Pattern.compile("postmaster\\..*|backup_label.*|pg_internal\\.init.*|pgsql_tmp.*");
+
+  /** Read at the very beginning of a start, so it is copied last. */
+  private static final String CONTROL = "global/pg_control";
+
+  private static final Pattern FIRST_LOG =
+      Pattern.compile("START WAL LOCATION: .* \\(file (\\w+)\\)");
+
+  private static final Sql KEEP_LOG = Sql.of("backup", "keep_log");
+  private static final Sql BEGIN = Sql.of("backup", "begin_backup");
+  private static final Sql STOP = Sql.of("backup", "end_backup");
+
+  private final Path data;
+  private final Target target;
+
+  private LiveCopy(Path data, Target target) {
+    this.data = data;
+    this.target = target;
+  }
+
+  /**
+   * Writes {@code data/…} and what stands beside it, the programs too: a later release may bring a
+   * PostgreSQL that cannot read these files.
+   *
+   * @param dataFolder of a server that runs, or whose database does
+   */
+  public static void write(Path dataFolder, RunningPostgres running, Target target)
+      throws IOException {
+    Path postgres = dataFolder.resolve("postgres");
+    LiveCopy copy = new LiveCopy(postgres.resolve("data"), target);
+    try (Connection connection =
+        DriverManager.getConnection(running.jdbcUrl(), running.user(), running.password())) {
+      ask(connection, KEEP_LOG);
+      ask(connection, BEGIN);
+      copy.folder(copy.data);
+      copy.file(CONTROL);
+      copy.end(connection);
+    } catch (SQLException e) {
+      throw new IOException("the database does not let itself be copied: " + e.getMessage(), e);
+    }
+    for (String name : List.of("password", "initialised")) {
+      byte[] content = Files.readAllBytes(postgres.resolve(name));
+      target.add(name, content.length, new ByteArrayInputStream(content));
+    }
+    try (InputStream programs = PostgresBinaries.archive()) {
+      target.add(PostgresBinaries.ARCHIVE, programs.available(), programs);
+    }
+  }
+
+  private void folder(Path folder) throws IOException {
+    String name = name(folder);
+    target.add("data/" + (name.isEmpty() ? "" : name + "/"), 0, InputStream.nullInputStream());
+    if (EMPTY.contains(name)) {
+      return;
+    }
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
+      for (Path entry : entries) {
+        if (Files.isDirectory(entry)) {
+          folder(entry);
+        } else if (!NOT_COPIED.matcher(entry.getFileName().toString()).matches()
+            && !name(entry).equals(CONTROL)) {
+          file(name(entry));
+        }
+      }
+    } catch (NoSuchFileException e) {
+      // A table or a database that was dropped meanwhile: the log says so too.
+      return;
+    }
+  }
+
+  private String name(Path path) {
+    return data.relativize(path).toString().replace('\\', '/');
+  }
+
+  /** As long as it was when it was opened; what is torn in it the log mends. */
+  private void file(String name) throws IOException {
+    Path file = data.resolve(name);
+    try (InputStream in = Files.newInputStream(file)) {
+      long size = Files.size(file);
+      target.add("data/" + name, size, new Padded(in, size));
+    } catch (NoSuchFileException e) {
+      return; // removed meanwhile, which the log says too
+    }
+  }
+
+  private static void ask(Connection connection, Sql sql) throws SQLException {
+    try (Query query = sql.on(connection)) {
+      query.one(row -> row.getString(1));
+    }
+  }
+
+  /**
+   * @param label tells the copy where its log begins
+   * @param last the file in which it ends
+   */
+  private record End(String label, String last) {}
+
+  private void end(Connection connection) throws SQLException, IOException {
+    End end;
+    try (Query query = STOP.on(connection)) {
+      end = query.one(row -> new End(row.getString(1), row.getString(2))).orElseThrow();
+    }
+    String label = end.label();
+    String last = end.last();
+    Matcher first = FIRST_LOG.matcher(label);
+    if (!first.find()) {
+      throw new IOException("the database does not say where its log begins: " + label);
+    }
+    List<String> log;
+    try (Stream<Path> files = Files.list(data.resolve("pg_wal"))) {
+      log =
+          files
+              .map(file -> file.getFileName().toString())
+              .filter(name -> name.matches("[0-9A-F]{24}"))
+              .filter(name -> name.compareTo(first.group(1)) >= 0 && name.compareTo(last) <= 0)
+              .sorted()
+              .toList();
+    }
+    for (String name : log) {
+      file("pg_wal/" + name);
+    }
+    byte[] text = label.getBytes(StandardCharsets.UTF_8);
+    target.add("data/backup_label", text.length, new ByteArrayInputStream(text));
+  }
+
+  /** So many bytes, zeros where a file has become shorter. */
+  private static final class Padded extends InputStream {
+
+    private final InputStream in;
+    private long left;
+
+    Padded(InputStream in, long size) {
+      this.in = in;
+      this.left = size;
+    }
+
+    @Override
+    public int read() throws IOException {
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+    }
+
+    @Override
+    public int read(byte[] bytes, int offset, int length) throws IOException {
+      if (left == 0) {
+        return length == 0 ? 0 : -1;
+      }
+      int wanted = (int) Math.min(length, left);
+      int read = in.readNBytes(bytes, offset, wanted);
+      Arrays.fill(bytes, offset + read, offset + wanted, (byte) 0);
+      left -= wanted;
+      return wanted;
+    }
+  }
+}

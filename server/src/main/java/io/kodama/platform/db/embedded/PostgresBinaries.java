@@ -1,0 +1,205 @@
+package io.kodama.platform.db.embedded;
+
+import io.kodama.platform.config.ConfigSources;
+import io.kodama.platform.runtime.FileTree;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The PostgreSQL programs of this machine's kind, from the class path, unpacked once. */
+final class PostgresBinaries {
+
+  /** What a backup brings along, for a later release whose PostgreSQL cannot read the data. */
+  static final String ARCHIVE = "programs.txz";
+
+  private static final Logger LOG = LoggerFactory.getLogger(PostgresBinaries.class);
+  private static final String FOLDER = "programs-";
+  private static final Pattern VERSION = Pattern.compile("\\) (\\d+)");
+
+  private PostgresBinaries() {}
+
+  /** Installs the programs in the folder unless they are there, and returns their {@code bin}. */
+  static Path unpack(Path folder) throws IOException {
+    String cache = System.getenv(ConfigSources.POSTGRES_CACHE_VARIABLE);
+    return unpack(folder, cache == null || cache.isEmpty() ? null : Path.of(cache));
+  }
+
+  /**
+   * @param cache a folder of extracted archives that several servers may share, or null. Copying
+   *     from it saves the seconds that decompression takes.
+   */
+  static Path unpack(Path folder, @Nullable Path cache) throws IOException {
+    try (InputStream archive = archive()) {
+      return install(archive, folder, cache);
+    }
+  }
+
+  /** The programs of this release, packed. The stream knows its length. */
+  static InputStream archive() throws IOException {
+    return open("postgres-%s-%s.txz".formatted(system(), machine()));
+  }
+
+  /** Writes to another name and then renames, so that a crash leaves no partial installation. */
+  private static Path install(InputStream archive, Path folder, @Nullable Path cache)
+      throws IOException {
+    Path programs = folder.resolve(FOLDER + archive.available());
+    if (!Files.isDirectory(programs)) {
+      Path half = folder.resolve(FOLDER + "unpacking");
+      FileTree.delete(half);
+      if (cache == null) {
+        extract(archive, half);
+      } else {
+        FileTree.copy(cached(archive, cache), half);
+      }
+      Files.move(half, programs, StandardCopyOption.ATOMIC_MOVE);
+    }
+    return programs.resolve("bin");
+  }
+
+  /**
+   * Returns the extracted archive in the cache. Of concurrent writers, the first to finish wins.
+   */
+  private static Path cached(InputStream archive, Path cache) throws IOException {
+    Path programs = cache.resolve(FOLDER + archive.available());
+    if (Files.isDirectory(programs)) {
+      return programs;
+    }
+    Path half = cache.resolve("unpacking-" + UUID.randomUUID());
+    try {
+      extract(archive, half.toAbsolutePath().normalize());
+      Files.move(half, programs, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      if (!Files.isDirectory(programs)) {
+        throw e;
+      }
+    } finally {
+      FileTree.delete(half);
+    }
+    return programs;
+  }
+
+  /**
+   * The programs of an older PostgreSQL that an earlier release left beside its data, or a backup
+   * brought.
+   */
+  static Optional<Path> find(Path folder, String major) throws IOException {
+    Path archive = folder.resolve(ARCHIVE);
+    if (Files.exists(archive)) {
+      try (InputStream in = Files.newInputStream(archive)) {
+        install(in, folder, null);
+      }
+    }
+    for (Path programs : all(folder)) {
+      if (major(programs.resolve("bin")).equals(major)) {
+        return Optional.of(programs.resolve("bin"));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Removes what earlier releases left, and a backup brought. */
+  static void deleteOthers(Path folder, Path bin) throws IOException {
+    for (Path programs : all(folder)) {
+      if (!bin.startsWith(programs)) {
+        FileTree.delete(programs);
+      }
+    }
+    Files.deleteIfExists(folder.resolve(ARCHIVE));
+  }
+
+  private static List<Path> all(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.filter(file -> file.getFileName().toString().startsWith(FOLDER)).toList();
+    }
+  }
+
+  /** Such as 18; nothing where they do not run on this machine. */
+  static String major(Path bin) throws IOException {
+    try {
+      Process asked =
+          new ProcessBuilder(bin.resolve("postgres").toString(), "--version")
+              .redirectErrorStream(true)
+              .start();
+      Matcher version =
+          VERSION.matcher(
+              new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+      return version.find() ? version.group(1) : "";
+    } catch (IOException e) {
+      LOG.debug("{} does not run", bin, e);
+      return "";
+    }
+  }
+
+  private static InputStream open(String archive) throws IOException {
+    InputStream in = PostgresBinaries.class.getResourceAsStream("/" + archive);
+    if (in == null) {
+      throw new IOException(
+          "there is no embedded PostgreSQL for this kind of machine ("
+              + archive
+              + "); set composition: cluster and db.url instead");
+    }
+    return in;
+  }
+
+  private static void extract(InputStream archive, Path target) throws IOException {
+    try (TarArchiveInputStream tar =
+        new TarArchiveInputStream(new XZCompressorInputStream(new BufferedInputStream(archive)))) {
+      for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+        Path path = target.resolve(entry.getName()).normalize();
+        if (!path.startsWith(target)) {
+          throw new IOException("the archive names a file outside its folder: " + entry.getName());
+        }
+        write(tar, entry, path);
+      }
+    }
+  }
+
+  private static void write(TarArchiveInputStream tar, TarArchiveEntry entry, Path path)
+      throws IOException {
+    if (entry.isDirectory()) {
+      Files.createDirectories(path);
+      return;
+    }
+    Files.createDirectories(path.getParent());
+    if (entry.isSymbolicLink()) {
+      Files.createSymbolicLink(path, Path.of(entry.getLinkName()));
+      return;
+    }
+    Files.copy(tar, path);
+    boolean executable = (entry.getMode() & 0100) != 0;
+    Files.setPosixFilePermissions(
+        path, PosixFilePermissions.fromString(executable ? "rwxr-xr-x" : "rw-r--r--"));
+  }
+
+  private static String system() {
+    return System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("mac")
+        ? "darwin"
+        : "linux";
+  }
+
+  private static String machine() {
+    return switch (System.getProperty("os.arch", "")) {
+      case "amd64", "x86_64" -> "x86_64";
+      case "aarch64", "arm64" -> "arm_64";
+      default -> System.getProperty("os.arch", "");
+    };
+  }
+}

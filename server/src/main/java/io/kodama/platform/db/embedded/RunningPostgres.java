@@ -1,0 +1,34 @@
+package io.kodama.platform.db.embedded;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** How to reach the PostgreSQL of a data folder whose server runs. */
+public record RunningPostgres(String jdbcUrl, String user, String password) {
+
+  static final String USER = "kodama";
+
+  /** Nothing while it does not run, or does not take connections yet. */
+  public static Optional<RunningPostgres> find(Path dataFolder) throws IOException {
+    Path folder = dataFolder.resolve("postgres");
+    List<String> lines = Orphan.lines(folder.resolve("data").resolve("postmaster.pid"));
+    if (!PostgresProcess.isReady(lines)) {
+      return Optional.empty();
+    }
+    int port = Integer.parseInt(PostgresProcess.port(lines));
+    return Optional.of(at(port, Files.readString(folder.resolve("password")).strip()));
+  }
+
+  static RunningPostgres at(int port, String password) {
+    return new RunningPostgres("jdbc:postgresql://127.0.0.1:" + port + "/postgres", USER, password);
+  }
+
+  /** Without the password. */
+  @Override
+  public String toString() {
+    return "RunningPostgres[" + jdbcUrl + "]";
+  }
+}

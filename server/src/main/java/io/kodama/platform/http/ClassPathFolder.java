@@ -1,0 +1,79 @@
+package io.kodama.platform.http;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.JarURLConnection;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.stream.Stream;
+
+/** Reads a folder of the class path, in a jar or not, which the class path itself cannot list. */
+final class ClassPathFolder {
+
+  private ClassPathFolder() {}
+
+  /**
+   * Every file below a folder, by its path in it.
+   *
+   * @param known a file that is in it, by which it is found
+   * @throws IllegalStateException when that file is not there: the program was built wrong
+   */
+  static Map<String, byte[]> read(String folder, String known) {
+    URL url = ClassPathFolder.class.getResource("/" + folder + "/" + known);
+    if (url == null) {
+      throw new IllegalStateException("/" + folder + "/" + known + " is missing from the program");
+    }
+    try {
+      return url.openConnection() instanceof JarURLConnection jar
+          ? readJar(jar.getJarFileURL().toURI(), folder + "/")
+          : readFolder(folderOf(url, known));
+    } catch (IOException e) {
+      throw new UncheckedIOException("/" + folder + " cannot be read", e);
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException(url + " is no place of a file", e);
+    }
+  }
+
+  private static Path folderOf(URL url, String known) throws URISyntaxException {
+    Path file = Path.of(url.toURI());
+    int up = Path.of(known).getNameCount();
+    return file.getRoot().resolve(file.subpath(0, file.getNameCount() - up));
+  }
+
+  private static Map<String, byte[]> readJar(URI location, String prefix) throws IOException {
+    Map<String, byte[]> files = new HashMap<>();
+    try (JarFile jar = new JarFile(Path.of(location).toFile())) {
+      for (JarEntry entry : Collections.list(jar.entries())) {
+        if (!entry.isDirectory() && entry.getName().startsWith(prefix)) {
+          try (InputStream in = jar.getInputStream(entry)) {
+            files.put(entry.getName().substring(prefix.length()), in.readAllBytes());
+          }
+        }
+      }
+    }
+    return files;
+  }
+
+  private static Map<String, byte[]> readFolder(Path folder) throws IOException {
+    List<Path> paths = new ArrayList<>();
+    try (Stream<Path> walk = Files.walk(folder)) {
+      walk.filter(Files::isRegularFile).forEach(paths::add);
+    }
+    Map<String, byte[]> files = new HashMap<>();
+    for (Path path : paths) {
+      files.put(folder.relativize(path).toString().replace('\\', '/'), Files.readAllBytes(path));
+    }
+    return files;
+  }
+}

@@ -1,0 +1,325 @@
+package io.kodama.platform.http;
+
+import io.kodama.platform.config.HttpConfig;
+import io.kodama.platform.ratelimit.RateLimiter;
+import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.telemetry.Metrics;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.net.KeyCertOptions;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import javax.net.ssl.X509KeyManager;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one port of a process: health and metrics by itself, {@code /ws} by the gateway, everything
+ * else by the API, as far as this process has these roles. One listening socket, one acceptor and
+ * handler per event loop.
+ */
+public final class HttpFront {
+
+  /**
+   * Longest request line, and longest header block. An access token is under a kilobyte; a search
+   * of 1,000 characters takes up to 12,000 bytes when it is percent-encoded.
+   */
+  private static final int MAX_HEADER_BYTES = 16 * 1024;
+
+  /**
+   * How long the API goes on before the port closes, ending each connection with its answer: were
+   * one closed while a request comes in on it, a proxy could not know whether to repeat that.
+   */
+  public static final Duration FAREWELL = Duration.ofSeconds(1);
+
+  /** How long requests under way may take when the port closes. */
+  private static final Duration GRACE = Duration.ofSeconds(5);
+
+  /** How often to look for connections without a request. */
+  private static final long LOOK_MILLIS = 1_000;
+
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
+
+  /** Who answers besides this class; null for a role that this process does not have. */
+  public record Handlers(
+      @Nullable Handler<HttpServerRequest> gateway, @Nullable Handler<HttpServerRequest> api) {}
+
+  /** Blocks for as long as a stopping server keeps answering requests. */
+  @FunctionalInterface
+  interface StopDelay {
+    void await() throws InterruptedException;
+  }
+
+  private final Vertx vertx;
+  private final HttpConfig config;
+  private final @Nullable X509KeyManager certificate;
+  private final Readiness readiness;
+  private final Metrics metrics;
+  private final Handlers handlers;
+  private final StopDelay stopDelay;
+  private final ConnectionLimit connectionLimit;
+  private final MetricsAccess metricsAccess;
+  private final ProxyHints hints;
+  private final BasePath base;
+  private final AtomicInteger port = new AtomicInteger();
+  private volatile boolean leaving;
+  private @Nullable String deploymentId;
+
+  /**
+   * @param certificate what it speaks TLS with; null for plain HTTP
+   * @param limiter counts the WebSockets that each address asks for, in this process alone
+   * @param farewell {@link #FAREWELL} where others can answer in this process's place
+   */
+  public HttpFront(
+      Vertx vertx,
+      HttpConfig config,
+      @Nullable X509KeyManager certificate,
+      Readiness readiness,
+      Metrics metrics,
+      Handlers handlers,
+      RateLimiter limiter,
+      Duration farewell) {
+    this(
+        vertx,
+        config,
+        certificate,
+        readiness,
+        metrics,
+        handlers,
+        limiter,
+        () -> Thread.sleep(farewell));
+  }
+
+  HttpFront(
+      Vertx vertx,
+      HttpConfig config,
+      @Nullable X509KeyManager certificate,
+      Readiness readiness,
+      Metrics metrics,
+      Handlers handlers,
+      RateLimiter limiter,
+      StopDelay stopDelay) {
+    this.vertx = vertx;
+    this.config = config;
+    this.certificate = certificate;
+    this.connectionLimit = new ConnectionLimit(config, limiter);
+    this.metricsAccess = new MetricsAccess(config);
+    this.hints = new ProxyHints(config);
+    this.base = new BasePath(config.basePath());
+    this.readiness = readiness;
+    this.metrics = metrics;
+    this.handlers = handlers;
+    this.stopDelay = stopDelay;
+  }
+
+  /** How many event loops share the port. */
+  public static int eventLoops() {
+    return Math.max(2, Runtime.getRuntime().availableProcessors());
+  }
+
+  /** Finds out before any work is done that nobody can listen there. */
+  public static void requireFree(HttpConfig config) throws StartFailure {
+    try (ServerSocket socket = new ServerSocket()) {
+      socket.setReuseAddress(true);
+      socket.bind(new InetSocketAddress(config.host(), config.port()));
+    } catch (IOException e) {
+      throw cannotListen(config, e);
+    }
+  }
+
+  /** Listens; blocks until it does. */
+  public void start() throws StartFailure {
+    try {
+      deploymentId =
+          vertx
+              .deployVerticle(Listener::new, new DeploymentOptions().setInstances(eventLoops()))
+              .toCompletionStage()
+              .toCompletableFuture()
+              .get(START_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      throw cannotListen(config, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StartFailure("interrupted while the port was opened", e);
+    }
+  }
+
+  private static StartFailure cannotListen(HttpConfig config, Exception cause) {
+    String why = StartFailure.root(cause);
+    return new StartFailure(
+        why.contains("in use")
+            ? "port %d is in use by another program; choose another with --port"
+                .formatted(config.port())
+            : "cannot listen on port %d of %s (%s); choose others with --port and --host"
+                .formatted(config.port(), config.host(), why),
+        cause);
+  }
+
+  public int port() {
+    return port.get();
+  }
+
+  /**
+   * Stops listening, and blocks until the requests under way are answered, within a bound;
+   * connections taken over by the gateway are its own.
+   */
+  public void stop() throws Exception {
+    String id = deploymentId;
+    deploymentId = null;
+    if (id != null) {
+      leaving = true;
+      stopDelay.await();
+      vertx
+          .undeploy(id)
+          .toCompletionStage()
+          .toCompletableFuture()
+          .get(GRACE.plusSeconds(5).toMillis(), TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private HttpServerOptions options() {
+    HttpServerOptions options = new HttpServerOptions();
+    if (certificate != null) {
+      options
+          .setSsl(true)
+          .setUseAlpn(false) // HTTP/2 could not become a WebSocket
+          .setKeyCertOptions(KeyCertOptions.wrap(certificate));
+    }
+    return options
+        .setHost(config.host())
+        .setPort(config.port() == 0 ? -1 : config.port())
+        .setHttp2ClearTextEnabled(false)
+        .setMaxInitialLineLength(MAX_HEADER_BYTES)
+        .setMaxHeaderSize(MAX_HEADER_BYTES)
+        .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
+        .setIdleTimeout((int) config.idleTimeout().toMillis())
+        .setTcpNoDelay(true)
+        .setAcceptBacklog(4096)
+        .setCompressionSupported(false);
+  }
+
+  private void handle(HttpServerRequest asked, LateRequests late) {
+    if (base.isBare(asked)) {
+      asked.response().setStatusCode(308).putHeader("Location", base.text() + "/").end();
+      return;
+    }
+    HttpServerRequest request = base.without(asked);
+    if ("/ws".equals(request.path())) {
+      late.arrivedLast(request);
+    } else {
+      late.arrived(request);
+    }
+    request.response().putHeader("X-Content-Type-Options", "nosniff");
+    if (leaving) {
+      request.response().putHeader("Connection", "close");
+    }
+    if (certificate != null) {
+      request.response().putHeader("Strict-Transport-Security", "max-age=31536000");
+    }
+    hints.look(request);
+    String path = request.path() == null ? "" : request.path();
+    switch (path) {
+      case "/ws" -> connect(request);
+      case "/health/live" -> text(request, 200, "live\n");
+      case "/health/ready" -> ready(request);
+      case "/metrics" -> scrape(request);
+      default -> delegate(handlers.api(), request);
+    }
+  }
+
+  private void connect(HttpServerRequest request) {
+    hints.lookAtSocket(request);
+    Optional<Duration> wait =
+        handlers.gateway() == null ? Optional.empty() : connectionLimit.wait(request);
+    if (wait.isPresent()) {
+      request.response().putHeader("Retry-After", String.valueOf(1 + wait.get().toSeconds()));
+      text(request, 429, "Too many connections from this address.\n");
+    } else {
+      delegate(handlers.gateway(), request);
+    }
+  }
+
+  private static void delegate(
+      @Nullable Handler<HttpServerRequest> step, HttpServerRequest request) {
+    if (step == null) {
+      text(request, 404, "This process does not have the role that answers here.\n");
+    } else {
+      step.handle(request);
+    }
+  }
+
+  private void ready(HttpServerRequest request) {
+    List<String> failing = readiness.failing();
+    String checks =
+        readiness.names().stream()
+            .map(name -> "\"%s\":%s".formatted(name, !failing.contains(name)))
+            .collect(Collectors.joining(","));
+    String status =
+        failing.isEmpty() ? "ready" : failing.contains("draining") ? "draining" : "not ready";
+    HttpServerResponse response = request.response();
+    response
+        .setStatusCode(failing.isEmpty() ? 200 : 503)
+        .putHeader("Content-Type", "application/json");
+    response.end("{\"status\":\"%s\",\"checks\":{%s}}\n".formatted(status, checks));
+  }
+
+  private void scrape(HttpServerRequest request) {
+    if (!metricsAccess.allows(request)) {
+      text(request, 403, "The setting metrics.allow does not let this address read the metrics.\n");
+      return;
+    }
+    request
+        .response()
+        .putHeader("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
+        .end(metrics.scrape());
+  }
+
+  private static void text(HttpServerRequest request, int status, String body) {
+    request
+        .response()
+        .setStatusCode(status)
+        .putHeader("Content-Type", "text/plain; charset=utf-8")
+        .end(body);
+  }
+
+  /** One event loop's share of the port. */
+  private final class Listener extends VerticleBase {
+
+    private @Nullable HttpServer server;
+
+    @Override
+    public Future<?> start() {
+      HttpServer created = vertx.createHttpServer(options());
+      server = created;
+      LateRequests late = new LateRequests(config.idleTimeout());
+      vertx.setPeriodic(LOOK_MILLIS, look -> late.close());
+      return created
+          .connectionHandler(late::connected)
+          .requestHandler(request -> handle(request, late))
+          .listen()
+          .onSuccess(listening -> port.set(listening.actualPort()));
+    }
+
+    @Override
+    public Future<?> stop() {
+      return server == null
+          ? Future.succeededFuture()
+          : server.shutdown(GRACE.toMillis(), TimeUnit.MILLISECONDS);
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package io.kodama.platform.http;
+
+import io.kodama.platform.config.HttpConfig;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells the log of proxies that are not set up for a chat, which nobody sees otherwise: the page
+ * loads, and something is wrong. Each thing once for each address, for so many of them. Any event
+ * loop.
+ */
+final class ProxyHints {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ProxyHints.class);
+
+  /** Clients of all kinds may send what looks like a proxy's; they are not to fill the log. */
+  private static final int MOST = 20;
+
+  private final HttpConfig config;
+  private final Set<String> withoutTrust = ConcurrentHashMap.newKeySet();
+  private final Set<String> withoutUpgrade = ConcurrentHashMap.newKeySet();
+
+  ProxyHints(HttpConfig config) {
+    this.config = config;
+  }
+
+  void look(HttpServerRequest request) {
+    String peer = request.remoteAddress().hostAddress();
+    if (request.headers().contains("X-Forwarded-For")
+        && !config.trusts(peer)
+        && isNew(withoutTrust, peer)) {
+      LOG.warn(
+          "requests from {} carry X-Forwarded-For, which is not believed: if that is your proxy, name"
+              + " it in http.trusted-proxies, or everybody behind it counts as one address",
+          peer);
+    }
+  }
+
+  /** Has a look at a request for a WebSocket. */
+  void lookAtSocket(HttpServerRequest request) {
+    if (request.headers().contains("Sec-WebSocket-Key")
+        && !request.headers().contains("Upgrade")
+        && isNew(withoutUpgrade, request.remoteAddress().hostAddress())) {
+      LOG.warn(
+          "a WebSocket from {} came without its Upgrade header, and cannot be opened: have the proxy"
+              + " there pass on the headers Upgrade and Connection, with HTTP/1.1",
+          request.remoteAddress().hostAddress());
+    }
+  }
+
+  private static boolean isNew(Set<String> told, String peer) {
+    return told.size() < MOST && told.add(peer);
+  }
+}

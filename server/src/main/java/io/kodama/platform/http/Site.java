@@ -1,0 +1,38 @@
+package io.kodama.platform.http;
+
+import io.vertx.core.Handler;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+
+/** What the API role answers: the HTTP API, and the web UI at every other path. Any event loop. */
+public final class Site implements Handler<HttpServerRequest> {
+
+  private static final String API = "/api";
+  private static final String API_DESCRIPTION = "/openapi.yaml";
+
+  private final Handler<HttpServerRequest> api;
+  private final WebUi ui;
+
+  public Site(Handler<HttpServerRequest> api, WebUi ui) {
+    this.api = api;
+    this.ui = ui;
+  }
+
+  @Override
+  public void handle(HttpServerRequest request) {
+    String path = request.path();
+    if (isRead(request) && path != null && !isApi(path)) {
+      ui.handle(request);
+    } else {
+      api.handle(request);
+    }
+  }
+
+  private static boolean isRead(HttpServerRequest request) {
+    return HttpMethod.GET.equals(request.method()) || HttpMethod.HEAD.equals(request.method());
+  }
+
+  private static boolean isApi(String path) {
+    return path.equals(API) || path.startsWith(API + "/") || path.equals(API_DESCRIPTION);
+  }
+}

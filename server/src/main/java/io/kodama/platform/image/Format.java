@@ -1,0 +1,40 @@
+package io.kodama.platform.image;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** A kind of picture, known by its first bytes whatever it is said to be. */
+enum Format {
+  PNG("png", "\u0089PNG\r\n\u001a\n", 0),
+  JPEG("jpeg", "\u00ff\u00d8\u00ff", 0),
+  GIF("gif", "GIF8", 0),
+  WEBP("webp", "WEBP", 8);
+
+  /** So many first bytes tell. */
+  static final int LONGEST = 12;
+
+  /** What Java calls it. */
+  private final String reader;
+
+  private final String mark;
+  private final int place;
+
+  Format(String reader, String mark, int place) {
+    this.reader = reader;
+    this.mark = mark;
+    this.place = place;
+  }
+
+  String reader() {
+    return reader;
+  }
+
+  static Optional<Format> of(byte[] bytes) {
+    String beginning =
+        new String(bytes, 0, Math.min(bytes.length, LONGEST), StandardCharsets.ISO_8859_1);
+    return Arrays.stream(values())
+        .filter(format -> beginning.startsWith(format.mark, format.place))
+        .findFirst();
+  }
+}

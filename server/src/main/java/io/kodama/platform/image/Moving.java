@@ -1,0 +1,199 @@
+package io.kodama.platform.image;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A picture that moves, with nothing in it but its frames: its parts are copied one by one, and
+ * those that show nothing (comments, Exif, XMP, whatever else somebody put there) are left out. GIF
+ * (89a), PNG with {@code acTL}, WebP with {@code ANIM}.
+ *
+ * @param width the widest of it, frames included
+ */
+record Moving(ByteBuffer bytes, int width, int height) {
+
+  private static final Set<String> OF_PNG =
+      Set.of(
+          "IHDR", "PLTE", "tRNS", "sRGB", "gAMA", "cHRM", "acTL", "fcTL", "fdAT", "IDAT", "IEND");
+
+  private static final Set<String> OF_WEBP = Set.of("VP8X", "ANIM", "ANMF", "VP8 ", "VP8L", "ALPH");
+
+  /** In the first byte of {@code VP8X}: there is Exif, XMP, or a table of colours. */
+  private static final int EXTRAS = 0x08 | 0x04 | 0x20;
+
+  private static final int GIF_EXTENSION = 0x21;
+  private static final int GIF_FRAME = 0x2C;
+  private static final int GIF_END = 0x3B;
+  private static final int GIF_CONTROL = 0xF9;
+  private static final int GIF_APPLICATION = 0xFF;
+
+  /** How often it begins anew; no other application's part shows anything. */
+  private static final Set<String> GIF_LOOPS = Set.of("NETSCAPE2.0", "ANIMEXTS1.0");
+
+  /**
+   * Empty for one that stands still.
+   *
+   * @throws IOException when it is broken
+   * @throws RuntimeException when it ends too early
+   */
+  static Optional<Moving> of(byte[] bytes, Format format) throws IOException {
+    return switch (format) {
+      case PNG -> png(ByteBuffer.wrap(bytes));
+      case GIF -> gif(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN));
+      case WEBP -> webp(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN));
+      case JPEG -> Optional.empty();
+    };
+  }
+
+  private static Optional<Moving> png(ByteBuffer in) throws IOException {
+    Parts out = new Parts(in);
+    out.copy(0, 8);
+    boolean moves = false;
+    String name = "";
+    while (!name.equals("IEND")) {
+      int from = in.position();
+      int length = in.getInt();
+      name = name(in);
+      moves |= name.equals("acTL");
+      out.copyIf(OF_PNG.contains(name), from, Math.addExact(length, 12));
+    }
+    return moves ? Optional.of(out.moving(in.getInt(16), in.getInt(20))) : Optional.empty();
+  }
+
+  private static Optional<Moving> webp(ByteBuffer in) throws IOException {
+    Parts out = new Parts(in);
+    out.copy(0, 12);
+    boolean moves = false;
+    int width = 0;
+    int height = 0;
+    while (in.remaining() >= 8) {
+      int from = in.position();
+      String name = name(in);
+      int length = in.getInt();
+      moves |= name.equals("ANIM");
+      if (from == 12 && name.equals("VP8X")) {
+        width = 1 + (in.getInt(from + 12) & 0xFFFFFF);
+        height = 1 + (in.getInt(from + 14) >>> 8);
+      }
+      boolean isOdd = length % 2 == 1 && from + 8 + length < in.limit();
+      out.copyIf(OF_WEBP.contains(name), from, Math.addExact(length, isOdd ? 9 : 8));
+    }
+    if (!moves) {
+      return Optional.empty();
+    }
+    if (width == 0) {
+      throw new IOException("a WebP that moves begins with its size");
+    }
+    Moving moving = out.moving(width, height);
+    ByteBuffer whole = ByteBuffer.allocate(moving.bytes.remaining()).order(ByteOrder.LITTLE_ENDIAN);
+    whole.put(moving.bytes).flip();
+    whole.putInt(4, whole.limit() - 8);
+    whole.put(20, (byte) (whole.get(20) & ~EXTRAS));
+    return Optional.of(new Moving(whole.asReadOnlyBuffer(), width, height));
+  }
+
+  private static Optional<Moving> gif(ByteBuffer in) throws IOException {
+    Parts out = new Parts(in);
+    int width = Short.toUnsignedInt(in.getShort(6));
+    int height = Short.toUnsignedInt(in.getShort(8));
+    out.copy(0, 13 + palette(in.get(10)));
+    int frames = 0;
+    while (in.hasRemaining()) {
+      int from = in.position();
+      int kind = Byte.toUnsignedInt(in.get());
+      if (kind == GIF_END) {
+        break;
+      }
+      boolean shows;
+      if (kind == GIF_FRAME) {
+        frames++;
+        width = Math.max(width, edge(in, from + 1));
+        height = Math.max(height, edge(in, from + 3));
+        in.position(from + 11 + palette(in.get(from + 9))); // behind the least size of a code
+        shows = true;
+      } else if (kind == GIF_EXTENSION) {
+        shows = shows(in, Byte.toUnsignedInt(in.get()));
+      } else {
+        throw new IOException("a GIF has no part " + kind);
+      }
+      skipBlocks(in);
+      int length = in.position() - from;
+      out.copyIf(shows, from, length);
+    }
+    out.end(GIF_END);
+    return frames > 1 ? Optional.of(out.moving(width, height)) : Optional.empty();
+  }
+
+  /** Where a frame ends, in pixels. */
+  private static int edge(ByteBuffer in, int at) {
+    return Short.toUnsignedInt(in.getShort(at)) + Short.toUnsignedInt(in.getShort(at + 4));
+  }
+
+  private static boolean shows(ByteBuffer in, int label) {
+    if (label != GIF_APPLICATION) {
+      return label == GIF_CONTROL;
+    }
+    byte[] name = new byte[Byte.toUnsignedInt(in.get(in.position()))];
+    in.get(in.position() + 1, name);
+    return GIF_LOOPS.contains(new String(name, StandardCharsets.ISO_8859_1));
+  }
+
+  private static void skipBlocks(ByteBuffer in) {
+    int length = Byte.toUnsignedInt(in.get());
+    while (length > 0) {
+      in.position(in.position() + length);
+      length = Byte.toUnsignedInt(in.get());
+    }
+  }
+
+  /** How many bytes its colours take. */
+  private static int palette(byte flags) {
+    return (flags & 0x80) == 0 ? 0 : 3 << ((flags & 7) + 1);
+  }
+
+  private static String name(ByteBuffer in) {
+    byte[] name = new byte[4];
+    in.get(name);
+    return new String(name, StandardCharsets.ISO_8859_1);
+  }
+
+  /** What is kept of a file. */
+  private static final class Parts {
+
+    private final ByteBuffer in;
+    private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+
+    Parts(ByteBuffer in) {
+      this.in = in;
+    }
+
+    void copy(int from, int length) throws IOException {
+      copyIf(true, from, length);
+    }
+
+    /** Goes on behind the part, whether it is kept or not. */
+    void copyIf(boolean isKept, int from, int length) throws IOException {
+      if (length <= 0 || length > in.limit() - from) {
+        throw new IOException("a part is longer than its file");
+      }
+      byte[] part = new byte[length];
+      in.position(from).get(part);
+      if (isKept) {
+        kept.write(part);
+      }
+    }
+
+    void end(int mark) {
+      kept.write(mark);
+    }
+
+    Moving moving(int width, int height) {
+      return new Moving(ByteBuffer.wrap(kept.toByteArray()).asReadOnlyBuffer(), width, height);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.kodama.platform.image;
+
+import com.twelvemonkeys.imageio.metadata.Directory;
+import com.twelvemonkeys.imageio.metadata.Entry;
+import com.twelvemonkeys.imageio.metadata.jpeg.JPEG;
+import com.twelvemonkeys.imageio.metadata.jpeg.JPEGSegment;
+import com.twelvemonkeys.imageio.metadata.jpeg.JPEGSegmentUtil;
+import com.twelvemonkeys.imageio.metadata.tiff.TIFF;
+import com.twelvemonkeys.imageio.metadata.tiff.TIFFReader;
+import java.io.IOException;
+import java.io.InputStream;
+import javax.imageio.stream.ImageInputStream;
+import javax.imageio.stream.MemoryCacheImageInputStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** How a camera was held, as Exif counts it: 1 to 8. */
+final class Orientation {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Orientation.class);
+  static final int UPRIGHT = 1;
+
+  /** From here on the picture lies on its side: its width is shown as its height. */
+  private static final int ON_ITS_SIDE = 5;
+
+  private Orientation() {}
+
+  /**
+   * @param bytes of the picture, from its beginning; they are closed
+   * @return upright where it is not known
+   */
+  static int of(ImageInputStream bytes, Format format) {
+    if (format != Format.JPEG) {
+      return UPRIGHT;
+    }
+    try (bytes) {
+      for (JPEGSegment segment : JPEGSegmentUtil.readSegments(bytes, JPEG.APP1, "Exif")) {
+        try (InputStream data = segment.data()) {
+          data.skipNBytes(1); // fills the mark up to an even length
+          Directory exif = new TIFFReader().read(new MemoryCacheImageInputStream(data));
+          Entry entry = exif.getEntryById(TIFF.TAG_ORIENTATION);
+          return entry != null && entry.getValue() instanceof Number number
+              ? number.intValue()
+              : UPRIGHT;
+        }
+      }
+    } catch (IOException | RuntimeException e) {
+      LOG.debug("a picture does not say how it was taken: {}", e.toString());
+    }
+    return UPRIGHT;
+  }
+
+  static boolean isOnItsSide(int orientation) {
+    return orientation >= ON_ITS_SIDE && orientation <= 8;
+  }
+}

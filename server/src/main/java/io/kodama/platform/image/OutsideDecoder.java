@@ -1,0 +1,144 @@
+package io.kodama.platform.image;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * A program that makes a JPEG of what Java does not read: the photographs of phones, HEIC and AVIF.
+ * It is called with both files and no shell, and bound in memory, time and what it writes; where
+ * Linux cannot bind it, it is not called.
+ */
+final class OutsideDecoder {
+
+  /** How files of ISO 23008-12 and its relatives say what they are, after their first 8 bytes. */
+  private static final Set<String> BRANDS =
+      Set.of("heic", "heix", "heim", "heis", "hevc", "hevx", "mif1", "msf1", "avif", "avis");
+
+  private static final Duration PATIENCE = Duration.ofSeconds(8);
+
+  /** Enough for 50 million pixels. */
+  private static final List<String> BOUNDS =
+      List.of("prlimit", "--as=2000000000", "--cpu=16", "--fsize=100000000", "--core=0");
+
+  /**
+   * The file that libheif writes for a single image, and for the first of several. Depth and gain
+   * maps, which version 1.12 writes too, have longer names.
+   */
+  private static final List<String> IMAGES = List.of("picture.jpg", "picture-1.jpg");
+
+  private static final int MAX_ERROR_BYTES = 500;
+
+  private static final File NOTHING = new File("/dev/null");
+
+  private final List<String> names;
+
+  /**
+   * @param names of the programs; the first that is there is taken, none where there is none
+   */
+  OutsideDecoder(List<String> names) {
+    this.names = List.copyOf(names);
+  }
+
+  static boolean isFor(byte[] beginning) {
+    String text =
+        new String(beginning, 0, Math.min(12, beginning.length), StandardCharsets.ISO_8859_1);
+    return text.startsWith("ftyp", 4) && BRANDS.contains(text.substring(8));
+  }
+
+  /** The program wrote no image. The message has its output, for the server's log. */
+  static final class RefusedException extends IOException {
+
+    private static final long serialVersionUID = 1L;
+
+    RefusedException(String message) {
+      super(message);
+    }
+  }
+
+  /**
+   * Returns the upright image, or nothing if no program is installed.
+   *
+   * @throws RefusedException if the program cannot decode the file
+   */
+  Optional<Pixels> read(Path file) throws IOException {
+    Optional<Path> program = names.stream().flatMap(OutsideDecoder::find).findFirst();
+    if (program.isEmpty()) {
+      return Optional.empty();
+    }
+    Path folder = Files.createTempDirectory("decoded");
+    try {
+      Path errors = folder.resolve("errors.txt");
+      String outcome = run(program.get(), file, folder.resolve(IMAGES.getFirst()), errors);
+      Optional<Path> image = IMAGES.stream().map(folder::resolve).filter(Files::exists).findFirst();
+      if (image.isEmpty()) {
+        throw new RefusedException(
+            "%s %s: %s. Photos from iOS 18 and later need libheif 1.18 or newer."
+                .formatted(program.get(), outcome, beginning(errors)));
+      }
+      return StoredPicture.read(image.get(), Format.JPEG, Orientation.UPRIGHT);
+    } finally {
+      for (Path written : list(folder)) {
+        Files.delete(written);
+      }
+      Files.delete(folder);
+    }
+  }
+
+  private static List<Path> list(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.toList();
+    }
+  }
+
+  private static Stream<Path> find(String name) {
+    String folders = name.contains("/") ? "" : System.getenv().getOrDefault("PATH", "");
+    return Arrays.stream(folders.split(File.pathSeparator))
+        .map(folder -> Path.of(folder, name))
+        .filter(Files::isExecutable);
+  }
+
+  /** As one line: the text may quote an uploaded file. */
+  private static String beginning(Path errors) throws IOException {
+    try (InputStream in = Files.newInputStream(errors)) {
+      String text = new String(in.readNBytes(MAX_ERROR_BYTES), StandardCharsets.UTF_8);
+      return text.isBlank() ? "no message" : text.replaceAll("\\p{Cc}+", " ").strip();
+    }
+  }
+
+  /** Returns how the program ended, in words. */
+  private static String run(Path program, Path picture, Path target, Path errors)
+      throws IOException {
+    Process process =
+        new ProcessBuilder(
+                Stream.concat(
+                        BOUNDS.stream(),
+                        Stream.of(program, picture.toAbsolutePath(), target).map(Path::toString))
+                    .toList())
+            .redirectInput(NOTHING)
+            .redirectOutput(Redirect.DISCARD)
+            .redirectError(errors.toFile())
+            .start();
+    try {
+      return process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+          ? "exited with status " + process.exitValue()
+          : "timed out";
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return "was interrupted";
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package io.kodama.platform.image;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import javax.imageio.ImageIO;
+import javax.imageio.ImageReader;
+import javax.imageio.stream.FileImageInputStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How large a picture is shown, in pixels: turned as the camera was held. Only its beginning is
+ * read, whatever it would unpack to.
+ */
+public record PictureSize(int width, int height) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PictureSize.class);
+
+  /**
+   * Empty for what is no PNG, JPEG, WebP or GIF, or is broken. Never throws because of the bytes.
+   */
+  public static Optional<PictureSize> of(Path file) {
+    try {
+      Optional<Format> format = format(file);
+      return format.isEmpty() ? Optional.empty() : Optional.of(read(file, format.get()));
+    } catch (IOException | RuntimeException | StackOverflowError e) {
+      LOG.debug("a picture does not say how large it is: {}", e.toString());
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<Format> format(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return Format.of(in.readNBytes(Format.LONGEST));
+    }
+  }
+
+  private static PictureSize read(Path file, Format format) throws IOException {
+    ImageReader reader = ImageIO.getImageReadersByFormatName(format.reader()).next();
+    try (FileImageInputStream in = new FileImageInputStream(file.toFile())) {
+      reader.setInput(in, true, true);
+      int width = reader.getWidth(0);
+      int height = reader.getHeight(0);
+      int orientation = Orientation.of(new FileImageInputStream(file.toFile()), format);
+      return Orientation.isOnItsSide(orientation)
+          ? new PictureSize(height, width)
+          : new PictureSize(width, height);
+    } finally {
+      reader.dispose();
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package io.kodama.platform.image;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A running {@link PreviewProcess}, as its server sees it.
+ *
+ * @param folder for what it writes on its way; it goes with the process
+ */
+record PreviewWorker(Process process, Path folder) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PreviewWorker.class);
+
+  /** What a process may know that reads anybody's files; others of this one's hold passwords. */
+  private static final Set<String> ENVIRONMENT = Set.of("PATH", "LANG", "LC_ALL", "LC_CTYPE");
+
+  /** With little memory: what needs more is no picture for a talk. */
+  static PreviewWorker start(List<String> decoders) throws IOException {
+    Path folder = Files.createTempDirectory("kodama-previews");
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-Djava.awt.headless=true",
+                "-Djava.io.tmpdir=" + folder,
+                "-Dpdfbox.fontcache=" + folder,
+                "-cp",
+                classPath(),
+                PreviewProcess.class.getName()));
+    command.addAll(decoders);
+    ProcessBuilder builder =
+        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
+    builder.environment().keySet().retainAll(ENVIRONMENT);
+    try {
+      return new PreviewWorker(builder.start(), folder);
+    } catch (IOException e) {
+      Files.delete(folder);
+      throw e;
+    }
+  }
+
+  /** Where this class is from, and what this process was started with. */
+  private static String classPath() throws IOException {
+    try {
+      Path own =
+          Path.of(PreviewWorker.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+      return own + File.pathSeparator + System.getProperty("java.class.path");
+    } catch (URISyntaxException e) {
+      throw new IOException("nobody knows where the program is", e);
+    }
+  }
+
+  boolean isAlive() {
+    return process.isAlive();
+  }
+
+  /** See {@link Previews#make}. */
+  Optional<PictureSize> ask(Path picture, SequencedMap<Integer, Path> targets) throws IOException {
+    DataOutputStream out = new DataOutputStream(process.getOutputStream());
+    out.writeUTF(picture.toString());
+    for (var target : targets.entrySet()) {
+      out.writeInt(target.getKey());
+      out.writeUTF(target.getValue().toString());
+    }
+    out.writeInt(0);
+    out.flush();
+    DataInputStream in = new DataInputStream(process.getInputStream());
+    String warning = in.readUTF();
+    if (!warning.isEmpty()) {
+      LOG.warn("a HEIC or AVIF image gets no thumbnail: {}", warning);
+    }
+    PictureSize size = new PictureSize(in.readInt(), in.readInt());
+    boolean all = true;
+    for (int i = 0; i < targets.size(); i++) {
+      all &= in.readBoolean();
+    }
+    return all ? Optional.of(size) : Optional.empty();
+  }
+
+  /** At once, with whatever it has started. */
+  void end() {
+    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    process.destroyForcibly();
+    if (!Files.isDirectory(folder)) {
+      return; // it was ended before
+    }
+    try (Stream<Path> written = Files.walk(folder)) {
+      for (Path path : written.sorted(Comparator.reverseOrder()).toList()) {
+        Files.deleteIfExists(path);
+      }
+    } catch (IOException e) {
+      LOG.debug("something is left of a preview: {}", e.toString());
+    }
+  }
+}

@@ -1,0 +1,204 @@
+package io.kodama.platform.mail.smtp;
+
+import io.kodama.platform.config.MailConfig;
+import io.kodama.platform.mail.Carrier;
+import io.kodama.platform.mail.Letter;
+import jakarta.mail.AuthenticationFailedException;
+import jakarta.mail.Message.RecipientType;
+import jakarta.mail.MessagingException;
+import jakarta.mail.SendFailedException;
+import jakarta.mail.Session;
+import jakarta.mail.Transport;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import java.io.IOException;
+import java.io.UnsupportedEncodingException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.Date;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
+import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
+import org.eclipse.angus.mail.smtp.SMTPTransport;
+import org.jspecify.annotations.Nullable;
+
+/** E-mail by SMTP, with a connection for each letter. */
+public final class SmtpCarrier implements Carrier {
+
+  private static final String UTF_8 = StandardCharsets.UTF_8.name();
+  private static final int CONNECT_MILLIS = 10_000;
+  private static final int SILENCE_MILLIS = 20_000;
+
+  /** Answers from here on are for good (RFC 5321, 4.2.1). */
+  private static final int PERMANENT = 500;
+
+  /** "Authentication required" is a fault of the settings, not of the email (RFC 4954, 6). */
+  private static final int AUTHENTICATION_REQUIRED = 530;
+
+  private static final int CHALLENGE = 334;
+  private static final int AUTHENTICATED = 235;
+
+  private static final int MAX_REASON = 500;
+
+  private final MailConfig config;
+  private final Session session;
+  private final @Nullable OAuthTokens tokens;
+
+  public SmtpCarrier(MailConfig config) {
+    this(config, Map.of(), InstantSource.system());
+  }
+
+  /**
+   * @param more properties of the library
+   */
+  SmtpCarrier(MailConfig config, Map<String, ?> more, InstantSource clock) {
+    this.tokens = config.oauth().map(oauth -> new OAuthTokens(oauth, clock)).orElse(null);
+    this.config = config;
+    Properties all = properties(config);
+    all.putAll(more);
+    this.session = Session.getInstance(all);
+  }
+
+  private static Properties properties(MailConfig config) {
+    Properties all = new Properties();
+    all.put("mail.smtp.host", config.host());
+    all.put("mail.smtp.port", String.valueOf(config.port()));
+    // Otherwise EHLO and Message-ID use the machine's name, which relays reject if unqualified.
+    all.put("mail.smtp.localhost", config.ehloName());
+    all.put("mail.from", config.from());
+    all.put("mail.smtp.connectiontimeout", String.valueOf(CONNECT_MILLIS));
+    all.put("mail.smtp.timeout", String.valueOf(SILENCE_MILLIS));
+    all.put("mail.smtp.writetimeout", String.valueOf(SILENCE_MILLIS));
+    all.put("mail.smtp.ssl.checkserveridentity", "true");
+    all.put("mail.mime.charset", UTF_8);
+    switch (config.security()) {
+      case STARTTLS -> {
+        all.put("mail.smtp.starttls.enable", "true");
+        all.put("mail.smtp.starttls.required", "true");
+      }
+      case TLS -> all.put("mail.smtp.ssl.enable", "true");
+      case NONE -> {}
+    }
+    all.put(
+        "mail.smtp.auth", String.valueOf(!config.username().isEmpty() && config.oauth().isEmpty()));
+    return all;
+  }
+
+  @Override
+  public Outcome carry(Letter letter) {
+    try {
+      MimeMessage message = message(letter);
+      try (Transport transport = session.getTransport("smtp")) {
+        connect(transport);
+        transport.sendMessage(message, message.getAllRecipients());
+      }
+      return new Outcome.Taken();
+    } catch (AuthenticationFailedException e) {
+      String advice =
+          tokens == null
+              ? "check mail.username and mail.password, or set mail.oauth for Microsoft 365"
+              : "check that the OAuth application may send from this mailbox with SMTP AUTH";
+      return new Outcome.Later(
+          "SMTP authentication as %s failed (%s): %s"
+              .formatted(config.username(), advice, reason(e)));
+    } catch (MessagingException | IOException e) {
+      return outcome(e);
+    }
+  }
+
+  private void connect(Transport transport) throws MessagingException, IOException {
+    if (tokens != null) {
+      String token = tokens.get();
+      transport.connect();
+      try {
+        authenticate((SMTPTransport) transport, token);
+      } catch (AuthenticationFailedException e) {
+        tokens.rejected(token);
+        throw e;
+      }
+    } else if (config.username().isEmpty()) {
+      transport.connect();
+    } else {
+      transport.connect(config.username(), config.password());
+    }
+  }
+
+  /**
+   * Runs the XOAUTH2 exchange. The library would put the token on the AUTH line, but Microsoft's
+   * tokens exceed SMTP's command length limit and need a line of their own (RFC 4954, section 4).
+   */
+  private void authenticate(SMTPTransport transport, String token) throws MessagingException {
+    String mechanisms = transport.getExtensionParameter("AUTH");
+    if (mechanisms == null || !mechanisms.toUpperCase(Locale.ROOT).contains("XOAUTH2")) {
+      throw new MessagingException(
+          "the SMTP server does not offer XOAUTH2 authentication: check mail.host and mail.port");
+    }
+    int code = transport.simpleCommand("AUTH XOAUTH2");
+    if (code == CHALLENGE) {
+      String response = "user=" + config.username() + "\1auth=Bearer " + token + "\1\1";
+      code =
+          transport.simpleCommand(
+              Base64.getEncoder().encodeToString(response.getBytes(StandardCharsets.UTF_8)));
+    }
+    if (code == CHALLENGE) {
+      // An error challenge. The final reply follows an empty line.
+      code = transport.simpleCommand("");
+    }
+    if (code != AUTHENTICATED) {
+      throw new AuthenticationFailedException(transport.getLastServerResponse());
+    }
+  }
+
+  private MimeMessage message(Letter letter)
+      throws MessagingException, UnsupportedEncodingException {
+    MimeMessage message = new MimeMessage(session);
+    message.setFrom(new InternetAddress(config.from(), oneLine(letter.from()), UTF_8));
+    message.setRecipient(RecipientType.TO, new InternetAddress(letter.to(), true));
+    message.setSubject(oneLine(letter.subject()), UTF_8);
+    message.setText(letter.text(), UTF_8);
+    message.setSentDate(Date.from(Instant.now()));
+    // Nobody's holiday greeting is wanted here (RFC 3834, 5).
+    message.setHeader("Auto-Submitted", "auto-generated");
+    message.saveChanges();
+    return message;
+  }
+
+  /** What people chose must not begin another line of the head. */
+  private static String oneLine(String text) {
+    return text.replaceAll("[\\p{Cntrl}\\u2028\\u2029]+", " ");
+  }
+
+  private static Outcome outcome(Exception failure) {
+    for (Throwable cause = failure; cause != null; cause = next(cause)) {
+      int code =
+          switch (cause) {
+            case SMTPAddressFailedException refused -> refused.getReturnCode();
+            case SMTPSendFailedException refused -> refused.getReturnCode();
+            default -> 0;
+          };
+      if (code == AUTHENTICATION_REQUIRED) {
+        return new Outcome.Later(reason(cause));
+      }
+      if (code >= PERMANENT) {
+        return new Outcome.Refused(reason(cause));
+      }
+    }
+    return new Outcome.Later(reason(failure));
+  }
+
+  /** The first thing that went wrong with an address stands behind the failure as a whole. */
+  private static @Nullable Throwable next(Throwable failure) {
+    Throwable next =
+        failure instanceof SendFailedException sending ? sending.getNextException() : null;
+    return next == null ? failure.getCause() : next;
+  }
+
+  private static String reason(Throwable failure) {
+    String text = oneLine(String.valueOf(failure.getMessage())).strip();
+    return text.length() <= MAX_REASON ? text : text.substring(0, MAX_REASON);
+  }
+}

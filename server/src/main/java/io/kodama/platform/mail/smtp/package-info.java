@@ -1,0 +1,5 @@
+/** E-mail by SMTP. */
+@NullMarked
+package io.kodama.platform.mail.smtp;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,73 @@
+package io.kodama.platform.media;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
+import java.nio.file.Path;
+
+/**
+ * How a film or sound is played, as far as it says so; 0 for what is not known.
+ *
+ * @param width in pixels, turned as the camera was held
+ */
+public record Film(int width, int height, long durationMs) {
+
+  private static final int MAX_SIDE = 100_000;
+
+  /**
+   * Reads the dimensions of an MP4 or QuickTime file, and the duration of these and of WebM,
+   * Matroska, Ogg, MP3, AAC, FLAC, WAV, AIFF, AU, CAF, AMR, ASF and AVI files. Never throws because
+   * of the content.
+   */
+  public static Film of(Path file) throws IOException {
+    try (Arena arena = Arena.ofConfined();
+        FileChannel channel = FileChannel.open(file)) {
+      MediaBytes bytes = new MediaBytes(channel.map(MapMode.READ_ONLY, 0, channel.size(), arena));
+      long durationMs = Durations.millis(bytes);
+      return durationMs > 0 ? new Film(0, 0, durationMs) : FilmAtoms.film(bytes);
+    }
+  }
+
+  /** Collects it from the parts that have it, whose numbers are wider from version 1 on. */
+  static final class Builder {
+
+    private int width;
+    private int height;
+    private long durationMs;
+
+    /** {@code mvhd}. */
+    void length(ByteBuffer atom) {
+      boolean wide = atom.limit() > 8 && atom.get(8) == 1;
+      if (atom.limit() < (wide ? 40 : 28)) {
+        return;
+      }
+      long scale = atom.getInt(wide ? 28 : 20) & 0xFFFFFFFFL;
+      long duration = wide ? atom.getLong(32) : atom.getInt(24) & 0xFFFFFFFFL;
+      boolean isUnknown = !wide && duration == 0xFFFFFFFFL;
+      if (!isUnknown && scale > 0 && duration > 0 && duration < Long.MAX_VALUE / 1000) {
+        durationMs = duration * 1000 / scale;
+      }
+    }
+
+    /** {@code tkhd}: its last 44 bytes are a matrix of nine numbers, a width and a height. */
+    void track(ByteBuffer atom) {
+      int matrix = atom.limit() - 44;
+      if (matrix < 8) {
+        return;
+      }
+      int across = atom.getShort(atom.limit() - 8) & 0xFFFF;
+      int down = atom.getShort(atom.limit() - 4) & 0xFFFF;
+      boolean isOnItsSide = atom.getInt(matrix) == 0 && atom.getInt(matrix + 4) != 0;
+      if (across > width && across <= MAX_SIDE && down > 0) {
+        width = isOnItsSide ? down : across;
+        height = isOnItsSide ? across : down;
+      }
+    }
+
+    Film film() {
+      return new Film(width, height, durationMs);
+    }
+  }
+}

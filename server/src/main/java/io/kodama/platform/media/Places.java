@@ -1,0 +1,185 @@
+package io.kodama.platform.media;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.zip.CRC32;
+
+/**
+ * Takes out of pictures and films where they were taken. Their other bytes, and their length, stay:
+ * nothing is packed anew, and nothing lost.
+ *
+ * <p>A picture's place stands in Exif (a TIFF inside of it) and in XMP (a text). A file can hold
+ * several: the picture, its smaller self, one more behind its end. They are all found by their
+ * marks, wherever they are.
+ */
+public final class Places {
+
+  private static final byte[] EXIF = "Exif\0\0".getBytes(StandardCharsets.ISO_8859_1);
+  private static final byte[] MOVIE = "moov".getBytes(StandardCharsets.ISO_8859_1);
+  private static final byte[] MOVIE_HEADER = "mvhd".getBytes(StandardCharsets.ISO_8859_1);
+  private static final byte[] PNG = "\u0089PNG\r\n\u001a\n".getBytes(StandardCharsets.ISO_8859_1);
+  private static final byte[] RIFF = "RIFF".getBytes(StandardCharsets.ISO_8859_1);
+
+  // names of chunks of a PNG: eXIf, tEXt, zTXt, iTXt
+  private static final int EXIF_CHUNK = 0x65584966;
+  private static final int TEXT = 0x74455874;
+  private static final int PACKED_TEXT = 0x7A545874;
+  private static final int WORLD_TEXT = 0x69545874;
+
+  /** Leaves room to add an offset to any position. */
+  private static final int MAX_PICTURE_BYTES = Integer.MAX_VALUE - 1024;
+
+  private Places() {}
+
+  /**
+   * @param type as {@link ContentType} found it
+   * @return whether there was anything to take out
+   */
+  public static boolean remove(Path file, String type) throws IOException {
+    boolean isPicture = ContentType.isPicture(type);
+    if (!isPicture && !ContentType.isFilm(type) && !type.equals("audio/mp4")) {
+      return false;
+    }
+    try (Arena arena = Arena.ofConfined();
+        FileChannel channel =
+            FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      long size = channel.size();
+      if (size == 0 || (isPicture && size > MAX_PICTURE_BYTES)) {
+        return false;
+      }
+      MemorySegment bytes = channel.map(MapMode.READ_WRITE, 0, size, arena);
+      ScrubBudget budget = new ScrubBudget(size);
+      boolean found =
+          isPicture
+              ? ofPicture(bytes.asByteBuffer(), budget)
+              : FilmAtoms.removePlaces(new MediaBytes(bytes), budget);
+      if (found) {
+        bytes.force();
+      }
+      return found;
+    }
+  }
+
+  private static boolean ofPicture(ByteBuffer bytes, ScrubBudget budget) {
+    if (startsWith(bytes, 0, PNG)) {
+      return ofPng(bytes, budget);
+    }
+    boolean found = TiffPlaces.remove(bytes, 0, budget);
+    found |= inChunks(bytes, budget);
+    found |= HeifPicture.removePlaces(bytes, budget);
+    found |= removeMarked(bytes, budget);
+    found |= inMotionPhoto(bytes, budget);
+    return found;
+  }
+
+  /** Removes GPS from Exif and XMP wherever their signatures are, as in a JPEG. */
+  static boolean removeMarked(ByteBuffer bytes, ScrubBudget budget) {
+    boolean found = false;
+    for (int i = 0; i < bytes.limit() - EXIF.length; i++) {
+      if (bytes.get(i) == 'E' && startsWith(bytes, i, EXIF)) {
+        found |= TiffPlaces.remove(bytes, i + EXIF.length, budget);
+      }
+    }
+    found |= XmpPlaces.remove(bytes, budget);
+    return found;
+  }
+
+  /** A motion photo has an MP4 file after the image. */
+  private static boolean inMotionPhoto(ByteBuffer bytes, ScrubBudget budget) {
+    boolean found = false;
+    for (int i = 4; i < bytes.limit(); i++) {
+      if (bytes.get(i) == 'm'
+          && startsWith(bytes, i, MOVIE)
+          && startsWith(bytes, i + 8, MOVIE_HEADER)) {
+        int length = bytes.getInt(i - 4);
+        if (length > 0 && length <= bytes.limit() - (i - 4) && budget.spend(length)) {
+          found |= FilmAtoms.removePlaceBoxes(bytes.slice(i - 4, length));
+        }
+      }
+    }
+    return found;
+  }
+
+  /** WebP has a chunk for Exif, mostly without its mark. */
+  private static boolean inChunks(ByteBuffer bytes, ScrubBudget budget) {
+    if (!startsWith(bytes, 0, RIFF)) {
+      return false;
+    }
+    ByteBuffer little = bytes.duplicate().order(ByteOrder.LITTLE_ENDIAN);
+    boolean found = false;
+    for (long at = 12; at + 8 <= bytes.limit(); ) {
+      long length = little.getInt((int) at + 4) & 0xFFFFFFFFL;
+      if (startsWith(bytes, (int) at, "EXIF".getBytes(StandardCharsets.ISO_8859_1))) {
+        found |= TiffPlaces.remove(bytes, (int) at + 8, budget);
+      }
+      at += 8 + length + (length & 1);
+    }
+    return found;
+  }
+
+  /**
+   * Each chunk of a PNG has a sum over its bytes; one that can hide a place in a text is emptied.
+   */
+  private static boolean ofPng(ByteBuffer bytes, ScrubBudget budget) {
+    boolean found = false;
+    for (long at = PNG.length; at + 12 <= bytes.limit(); ) {
+      int from = (int) at;
+      long length = bytes.getInt(from) & 0xFFFFFFFFL;
+      if (from + 12 + length > bytes.limit()) {
+        break;
+      }
+      int size = (int) length;
+      boolean changed =
+          switch (bytes.getInt(from + 4)) {
+            case EXIF_CHUNK -> TiffPlaces.remove(bytes, from + 8, budget);
+            case TEXT, PACKED_TEXT, WORLD_TEXT ->
+                holdsPlaces(bytes, from + 8, size) && empty(bytes, from + 8, size);
+            default -> false;
+          };
+      if (changed) {
+        CRC32 sum = new CRC32();
+        sum.update(bytes.slice(from + 4, 4 + size));
+        bytes.putInt(from + 8 + size, (int) sum.getValue());
+        found = true;
+      }
+      at += 12 + length;
+    }
+    return found;
+  }
+
+  private static boolean holdsPlaces(ByteBuffer bytes, int from, int size) {
+    byte[] keyword = new byte[Math.min(size, 32)];
+    bytes.get(from, keyword);
+    String name = new String(keyword, StandardCharsets.ISO_8859_1);
+    return name.startsWith("XML:com.adobe.xmp\0") || name.startsWith("Raw profile type ");
+  }
+
+  /** What is left is a {@code tEXt} of blanks named x. */
+  private static boolean empty(ByteBuffer bytes, int from, int size) {
+    bytes.putInt(from - 4, TEXT);
+    for (int i = 0; i < size; i++) {
+      bytes.put(from + i, (byte) (i == 0 ? 'x' : i == 1 ? 0 : ' '));
+    }
+    return true;
+  }
+
+  static boolean startsWith(ByteBuffer bytes, int from, byte[] mark) {
+    if (from + mark.length > bytes.limit()) {
+      return false;
+    }
+    for (int i = 0; i < mark.length; i++) {
+      if (bytes.get(from + i) != mark[i]) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,117 @@
+package io.kodama.platform.media;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+
+/**
+ * The place in a TIFF, which Exif is: a directory of its own, to which an entry of the first ones
+ * leads. The entry is taken out, and the directory filled with zeros. Whatever the bytes are, it
+ * ends, and writes only within them.
+ */
+final class TiffPlaces {
+
+  private static final int GPS_TAG = 0x8825;
+  private static final int ENTRY_BYTES = 12;
+  private static final int MAX_DIRECTORIES = 16;
+  private static final int MAX_ENTRIES = 1_000;
+
+  /** The bytes of a value of each type, from type 1 on. */
+  private static final int[] VALUE_BYTES = {1, 1, 2, 4, 8, 1, 1, 2, 4, 8, 4, 8};
+
+  private final ByteBuffer tiff;
+  private final ScrubBudget budget;
+
+  private TiffPlaces(ByteBuffer tiff, ScrubBudget budget) {
+    this.tiff = tiff;
+    this.budget = budget;
+  }
+
+  /**
+   * @param from where the TIFF begins, if there is one
+   * @return whether there was a place
+   */
+  static boolean remove(ByteBuffer bytes, int from, ScrubBudget budget) {
+    if (from + 8 > bytes.limit()) {
+      return false;
+    }
+    ByteBuffer tiff = bytes.slice(from, bytes.limit() - from);
+    int order = tiff.getShort(0);
+    if (order == 0x4949) {
+      tiff.order(ByteOrder.LITTLE_ENDIAN);
+    } else if (order != 0x4D4D) {
+      return false;
+    }
+    return tiff.getShort(2) == 42 && new TiffPlaces(tiff, budget).removeAll();
+  }
+
+  private boolean removeAll() {
+    boolean found = false;
+    long directory = unsigned(4);
+    for (int i = 0; i < MAX_DIRECTORIES && isWithin(directory, 2) && directory > 0; i++) {
+      int at = (int) directory;
+      int entries = tiff.getShort(at) & 0xFFFF;
+      if (entries > MAX_ENTRIES
+          || !isWithin(directory, 2 + entries * ENTRY_BYTES + 4L)
+          || !budget.spend(entries)) {
+        return found;
+      }
+      for (int entry = entries - 1; entry >= 0; entry--) {
+        int place = at + 2 + entry * ENTRY_BYTES;
+        if ((tiff.getShort(place) & 0xFFFF) == GPS_TAG
+            && budget.spend((long) entries * ENTRY_BYTES)) {
+          clear(unsigned(place + 8));
+          takeOut(at, entry, entries--);
+          found = true;
+        }
+      }
+      directory = unsigned(at + 2 + entries * ENTRY_BYTES);
+    }
+    return found;
+  }
+
+  /** What stands behind the entry moves up. */
+  private void takeOut(int directory, int entry, int entries) {
+    int from = directory + 2 + entry * ENTRY_BYTES;
+    int end = directory + 2 + entries * ENTRY_BYTES + 4;
+    for (int i = from; i < end; i++) {
+      tiff.put(i, i + ENTRY_BYTES < end ? tiff.get(i + ENTRY_BYTES) : 0);
+    }
+    tiff.putShort(directory, (short) (entries - 1));
+  }
+
+  private void clear(long directory) {
+    if (!isWithin(directory, 2)) {
+      return;
+    }
+    int at = (int) directory;
+    int entries = tiff.getShort(at) & 0xFFFF;
+    if (entries > MAX_ENTRIES
+        || !isWithin(directory, 2 + entries * (long) ENTRY_BYTES)
+        || !budget.spend((long) entries * ENTRY_BYTES)) {
+      return;
+    }
+    for (int entry = 0; entry < entries; entry++) {
+      int place = at + 2 + entry * ENTRY_BYTES;
+      int type = tiff.getShort(place + 2) & 0xFFFF;
+      long size = unsigned(place + 4) * (type < 1 || type > 12 ? 1 : VALUE_BYTES[type - 1]);
+      if (size > 4 && isWithin(unsigned(place + 8), size) && budget.spend(size)) {
+        zero((int) unsigned(place + 8), (int) size);
+      }
+    }
+    zero(at, 2 + entries * ENTRY_BYTES);
+  }
+
+  private void zero(int from, int length) {
+    for (int i = from; i < from + length; i++) {
+      tiff.put(i, (byte) 0);
+    }
+  }
+
+  private long unsigned(int at) {
+    return tiff.getInt(at) & 0xFFFFFFFFL;
+  }
+
+  private boolean isWithin(long from, long length) {
+    return from >= 0 && length >= 0 && from + length <= tiff.limit();
+  }
+}

@@ -1,0 +1,24 @@
+package io.kodama.platform.operations.memory;
+
+import io.kodama.platform.operations.ProcessSample;
+import io.kodama.platform.operations.SampleBoard;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** The board of the only process there is. */
+public final class MemorySampleBoard implements SampleBoard {
+
+  private volatile List<ProcessSample> newest = List.of();
+
+  @Override
+  public CompletionStage<Void> post(ProcessSample sample) {
+    newest = List.of(sample);
+    return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public CompletionStage<List<ProcessSample>> all() {
+    return CompletableFuture.completedFuture(newest);
+  }
+}

@@ -1,0 +1,238 @@
+package io.kodama.platform.outbound;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls a service that is not trusted with our time or memory: some seconds for all of an exchange,
+ * 64 KiB of an answer, no redirects, which could lead anywhere. Thread-safe; blocks.
+ */
+public final class HttpService implements AutoCloseable {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final int MAX_ANSWER = 64 * 1024;
+  private static final int SHOWN = 300;
+
+  /** Browsers name their hosts: of more than these, those used last are known. */
+  private static final int REMEMBERED = 1_000;
+
+  /** What Java's client says when a connection bears no more requests at once; it sent nothing. */
+  private static final String CROWDED = "too many concurrent streams";
+
+  private final HttpClient client;
+  private final Duration timeout;
+  private final Waiter waiter;
+
+  @SuppressWarnings("serial") // never written
+  private final Map<String, Streams> hosts =
+      new LinkedHashMap<>(16, 0.75f, true) {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Streams> eldest) {
+          return size() > REMEMBERED;
+        }
+      };
+
+  /** Waits for a response. Tests replace it to trigger a timeout without waiting. */
+  public interface Waiter {
+    HttpResponse<String> await(
+        CompletableFuture<HttpResponse<String>> response, long timeout, TimeUnit unit)
+        throws ExecutionException, InterruptedException, TimeoutException;
+  }
+
+  /** Trusts what this Java trusts, and waits ten seconds. */
+  public HttpService() {
+    this(TIMEOUT);
+  }
+
+  /**
+   * @param timeout for all of an exchange
+   */
+  public HttpService(Duration timeout) {
+    this(null, timeout, Future::get);
+  }
+
+  /**
+   * @param tls null for what this Java trusts
+   * @param timeout for all of an exchange
+   */
+  public HttpService(@Nullable SSLContext tls, Duration timeout, Waiter waiter) {
+    this.waiter = waiter;
+    this.timeout = timeout;
+    HttpClient.Builder builder =
+        HttpClient.newBuilder()
+            .connectTimeout(Duration.ofSeconds(5))
+            .followRedirects(HttpClient.Redirect.NEVER)
+            .executor(
+                Executors.newThreadPerTaskExecutor(
+                    Thread.ofVirtual().name("push-http-", 0).factory()));
+    if (tls != null) {
+      builder.sslContext(tls);
+    }
+    client = builder.build();
+  }
+
+  /**
+   * Asks once; and once more on another connection when one ended before the answer began: services
+   * close those that were idle, and their servers go away for repair.
+   *
+   * @throws IOException when there is no answer, or one that is too long
+   */
+  public HttpResponse<String> call(HttpRequest request) throws IOException, InterruptedException {
+    // Without TLS, Java offers HTTP/2 with "Upgrade: h2c". Some servers then drop the body.
+    return "http".equalsIgnoreCase(request.uri().getScheme())
+        ? callHttp1(request, deadline())
+        : call(request, streams(request.uri()), deadline());
+  }
+
+  /** Returns the {@link System#nanoTime} at which a call that starts now times out. */
+  long deadline() {
+    return System.nanoTime() + timeout.toNanos();
+  }
+
+  /** Like {@link #call}, over HTTP/1.1. The call has its own connection and waits for no other. */
+  HttpResponse<String> callHttp1(HttpRequest request, long deadline)
+      throws IOException, InterruptedException {
+    HttpRequest plain =
+        HttpRequest.newBuilder(request, (_, _) -> true)
+            .version(HttpClient.Version.HTTP_1_1)
+            .build();
+    return call(plain, new Streams(System::nanoTime), deadline);
+  }
+
+  private HttpResponse<String> call(HttpRequest request, Streams host, long deadline)
+      throws IOException, InterruptedException {
+    boolean repeated = false;
+    while (true) {
+      host.enter(deadline);
+      AtomicBoolean begun = new AtomicBoolean();
+      try {
+        HttpResponse<String> answer = exchange(request, begun, deadline);
+        host.answered();
+        return answer;
+      } catch (TimeoutException e) {
+        host.givenUp();
+        throw new IOException("no answer within " + timeout.toMillis() + " ms", e);
+      } catch (IOException e) {
+        if (CROWDED.equals(e.getMessage())) {
+          host.crowded();
+          continue;
+        }
+        host.lost();
+        if (repeated || begun.get()) {
+          throw e;
+        }
+        repeated = true;
+      } catch (InterruptedException | RuntimeException e) {
+        host.givenUp();
+        throw e;
+      }
+    }
+  }
+
+  private Streams streams(URI url) {
+    synchronized (hosts) {
+      return hosts.computeIfAbsent(
+          url.getScheme() + "://" + url.getAuthority(), _ -> new Streams(System::nanoTime));
+    }
+  }
+
+  /**
+   * @param begun becomes true when there is an answer, however it ends
+   */
+  private HttpResponse<String> exchange(HttpRequest request, AtomicBoolean begun, long deadline)
+      throws IOException, InterruptedException, TimeoutException {
+    BodyHandler<String> text = BodyHandlers.limiting(BodyHandlers.ofString(), MAX_ANSWER);
+    CompletableFuture<HttpResponse<String>> answer =
+        client.sendAsync(
+            request,
+            head -> {
+              begun.set(true);
+              return text.apply(head);
+            });
+    try {
+      return waiter.await(answer, deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException e) {
+      Throwable cause = e.getCause() == null ? e : e.getCause();
+      throw cause instanceof IOException lost ? lost : new IOException(cause);
+    } finally {
+      answer.cancel(true);
+    }
+  }
+
+  /** What an answer means unless a service has its own words for it. */
+  public static PushOutcome outcome(HttpResponse<String> answer, Instant now) {
+    int status = answer.statusCode();
+    if (status / 100 == 2) {
+      return new PushOutcome.Accepted();
+    }
+    String why = why(answer);
+    return switch (status) {
+      case 404, 410 -> new PushOutcome.Gone(why);
+      case 408, 425, 429 -> new PushOutcome.Later(why, retryAfter(answer, now).orElse(null));
+      default ->
+          status >= 500
+              ? new PushOutcome.Later(why, retryAfter(answer, now).orElse(null))
+              : new PushOutcome.Refused(why);
+    };
+  }
+
+  /** The call came to nothing. */
+  public static PushOutcome outcome(IOException failure) {
+    return new PushOutcome.Later(failure.toString(), null);
+  }
+
+  /** For a log: the status, and the beginning of what was said. */
+  public static String why(HttpResponse<String> answer) {
+    String said = answer.body().strip().replaceAll("[\\s\\p{Cntrl}]+", " ");
+    return answer.statusCode() + " " + said.substring(0, Math.min(SHOWN, said.length()));
+  }
+
+  /** Returns {@code Retry-After}: seconds or a date (RFC 9110, section 10.2.3); at most a day. */
+  public static Optional<Duration> retryAfter(HttpResponse<String> answer, Instant now) {
+    return answer
+        .headers()
+        .firstValue("Retry-After")
+        .flatMap(text -> duration(text.strip(), now))
+        .map(wait -> wait.isNegative() ? Duration.ZERO : wait)
+        .map(wait -> wait.compareTo(Duration.ofDays(1)) > 0 ? Duration.ofDays(1) : wait);
+  }
+
+  private static Optional<Duration> duration(String text, Instant now) {
+    if (text.matches("[0-9]{1,9}")) {
+      return Optional.of(Duration.ofSeconds(Long.parseLong(text)));
+    }
+    try {
+      Instant then = ZonedDateTime.parse(text, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant();
+      return Optional.of(Duration.between(now, then));
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public void close() {
+    client.shutdownNow();
+  }
+}

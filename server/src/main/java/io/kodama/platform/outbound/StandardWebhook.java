@@ -1,0 +1,67 @@
+package io.kodama.platform.outbound;
+
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.Base64;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Calls that are signed as <a href="https://www.standardwebhooks.com">Standard Webhooks</a> says,
+ * for which there are libraries: {@code webhook-signature} is the HMAC-SHA256 of id, time and body
+ * with dots between.
+ */
+public final class StandardWebhook {
+
+  /** What a secret begins with that is written as the standard has it. */
+  public static final String ENCODED_SECRET = "whsec_";
+
+  private static final int SECRET_BYTES = 24;
+
+  private StandardWebhook() {}
+
+  /** A new secret as the standard writes it. */
+  public static String newSecret() {
+    byte[] secret = new byte[SECRET_BYTES];
+    new SecureRandom().nextBytes(secret);
+    return ENCODED_SECRET + Base64.getEncoder().encodeToString(secret);
+  }
+
+  /** A secret as the standard writes it, or any other text as it is. */
+  public static byte[] key(String secret) {
+    return secret.startsWith(ENCODED_SECRET)
+        ? Base64.getDecoder().decode(secret.substring(ENCODED_SECRET.length()))
+        : secret.getBytes(StandardCharsets.UTF_8);
+  }
+
+  /**
+   * @param id the same for each attempt, so that the receiver can tell a repetition
+   * @param body JSON
+   */
+  public static HttpRequest request(URI url, byte[] key, String id, Instant now, byte[] body) {
+    String time = Long.toString(now.getEpochSecond());
+    return HttpRequest.newBuilder(url)
+        .header("Content-Type", "application/json")
+        .header("webhook-id", id)
+        .header("webhook-timestamp", time)
+        .header("webhook-signature", signature(key, id, time, body))
+        .POST(BodyPublishers.ofByteArray(body))
+        .build();
+  }
+
+  public static String signature(byte[] key, String id, String time, byte[] body) {
+    try {
+      Mac mac = Mac.getInstance("HmacSHA256");
+      mac.init(new SecretKeySpec(key, "HmacSHA256"));
+      mac.update((id + "." + time + ".").getBytes(StandardCharsets.UTF_8));
+      return "v1," + Base64.getEncoder().encodeToString(mac.doFinal(body));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("this Java has no HMAC", e);
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** Adapter: rate limits within one process. */
+@NullMarked
+package io.kodama.platform.ratelimit.memory;
+
+import org.jspecify.annotations.NullMarked;

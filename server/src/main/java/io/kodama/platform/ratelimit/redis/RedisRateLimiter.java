@@ -1,0 +1,76 @@
+package io.kodama.platform.ratelimit.redis;
+
+import io.kodama.platform.config.Rate;
+import io.kodama.platform.ratelimit.RateLimiter;
+import io.kodama.platform.redis.LuaScript;
+import io.kodama.platform.redis.RedisClients;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Token buckets in Redis, filled by Redis' own clock, so that the clocks of the processes do not
+ * matter; one round trip a decision. Thread-safe.
+ *
+ * <p>Keys: {@code kodama:limit:<key>}, a string {@code <permits there> <microseconds when>}, about
+ * 120 bytes besides the key. It expires when the bucket would be full again, which is what no key
+ * means; who is refused changes nothing.
+ *
+ * <p>While Redis is away, or takes more than two seconds, everything is allowed: a limit protects
+ * against abuse, and is not worth to lock everybody out. Said once in the log for each outage.
+ */
+public final class RedisRateLimiter implements RateLimiter {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RedisRateLimiter.class);
+  private static final LuaScript LIMIT = LuaScript.named("rate_limit");
+  private static final String PREFIX = "kodama:limit:";
+
+  private final RedisClients redis;
+  private final AtomicBoolean away = new AtomicBoolean();
+
+  /**
+   * @param redis not closed by this
+   */
+  public RedisRateLimiter(RedisClients redis) {
+    this.redis = redis;
+  }
+
+  @Override
+  public CompletionStage<Decision> acquire(String key, Rate rate, int permits) {
+    RateLimiter.check(rate, permits);
+    return redis
+        .run(
+            LIMIT,
+            List.of(PREFIX + key),
+            List.of(
+                rate.permits(),
+                rate.per().dividedBy(ChronoUnit.MICROS.getDuration()),
+                rate.burst(),
+                permits))
+        .handle(
+            (answer, failure) -> {
+              reached(failure == null);
+              return failure == null ? decision((Long) answer.getFirst()) : new Decision.Allowed();
+            });
+  }
+
+  private static Decision decision(long waitMicros) {
+    return waitMicros == 0
+        ? new Decision.Allowed()
+        : new Decision.Limited(Duration.ofMillis(Math.ceilDiv(waitMicros, 1000)));
+  }
+
+  private void reached(boolean reachable) {
+    if (away.compareAndSet(reachable, !reachable)) {
+      if (reachable) {
+        LOG.atInfo().log("rates are limited again");
+      } else {
+        LOG.atWarn().log("Redis is away: rates are not limited until it is back");
+      }
+    }
+  }
+}

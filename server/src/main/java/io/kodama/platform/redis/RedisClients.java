@@ -1,0 +1,384 @@
+package io.kodama.platform.redis;
+
+import io.kodama.platform.config.ConfigException;
+import io.kodama.platform.config.Credentials;
+import io.kodama.platform.runtime.BackgroundJob;
+import io.lettuce.core.ClientOptions;
+import io.lettuce.core.ClientOptions.DisconnectedBehavior;
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisException;
+import io.lettuce.core.RedisNoScriptException;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.ScriptOutputType;
+import io.lettuce.core.SocketOptions;
+import io.lettuce.core.SocketOptions.KeepAliveOptions;
+import io.lettuce.core.SocketOptions.TcpUserTimeoutOptions;
+import io.lettuce.core.TimeoutOptions;
+import io.lettuce.core.api.StatefulRedisConnection;
+import io.lettuce.core.api.async.RedisAsyncCommands;
+import io.lettuce.core.codec.ByteArrayCodec;
+import io.lettuce.core.codec.RedisCodec;
+import io.lettuce.core.codec.StringCodec;
+import io.lettuce.core.protocol.RedisCommand;
+import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
+import io.lettuce.core.resource.ClientResources;
+import io.lettuce.core.resource.Delay;
+import io.lettuce.core.resource.EpollProvider;
+import io.lettuce.core.resource.NettyCustomizer;
+import io.netty.channel.Channel;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.util.concurrent.ImmediateEventExecutor;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The process's way to Redis: one client, one shared connection for commands, further ones for
+ * subscriptions, one timer. Any thread; nothing blocks but {@link #connect} and {@link #close}.
+ *
+ * <p>Lettuce reconnects by itself, within a second, and subscribes again. While there is no
+ * connection commands fail at once instead of waiting in memory; a command without an answer fails
+ * after {@link #COMMAND_TIMEOUT}, and is not repeated on the next connection: every future
+ * completes, and what was asked is done at most once.
+ *
+ * <p>Behind Sentinels each new connection, for subscriptions too, goes to the Redis that they name
+ * at that moment. One that has stopped answering is left, since another may have taken its place.
+ */
+public final class RedisClients implements AutoCloseable {
+
+  /** Longest wait for an answer. */
+  public static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(2);
+
+  private static final Logger LOG = LoggerFactory.getLogger(RedisClients.class);
+  private static final RedisCodec<String, byte[]> CODEC =
+      RedisCodec.of(StringCodec.UTF8, ByteArrayCodec.INSTANCE);
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration UNACKNOWLEDGED = Duration.ofSeconds(10);
+  private static final long PULSE_MILLIS = 1000;
+  private static final int MAX_QUEUED_COMMANDS = 100_000;
+
+  /** Behind Sentinels, connections to a Redis that is silent for so long are given up. */
+  private static final Duration SILENCE = Duration.ofSeconds(5);
+
+  private final ClientResources resources;
+  private final RedisClient client;
+  private final Sockets sockets;
+  private final StatefulRedisConnection<String, byte[]> connection;
+  private final RedisTiming timing;
+  private final BackgroundJob timerJob = new BackgroundJob("redis-timer");
+  private volatile long lastPulseNanos;
+  private volatile boolean closed;
+
+  private RedisClients(
+      ClientResources resources, RedisClient client, Sockets sockets, RedisTiming timing) {
+    this.resources = resources;
+    this.timing = timing;
+    this.client = client;
+    this.sockets = sockets;
+    this.connection = patiently(() -> firstConnection(client, sockets.replaceable));
+    RedisChecks.rejectClusterMode(connection);
+    this.lastPulseNanos = timing.nanoTime();
+    every(Duration.ofMillis(PULSE_MILLIS), this::pulse);
+  }
+
+  private static StatefulRedisConnection<String, byte[]> firstConnection(
+      RedisClient client, boolean hasSentinels) {
+    if (hasSentinels) {
+      // Separately, because the data nodes reject credentials with the same errors.
+      try {
+        client.connectSentinel().close();
+      } catch (RedisException e) {
+        RedisChecks.rejectSentinelCredentials(e);
+        throw e;
+      }
+    }
+    return client.connect(CODEC);
+  }
+
+  /** Connects to a Redis without Sentinels, or through Sentinels that require no password. */
+  public static RedisClients connect(String url) {
+    return connect(url, new Credentials("", ""));
+  }
+
+  /**
+   * Connects, and waits up to half a minute for a Redis that is still starting.
+   *
+   * @param url {@code redis://[:password@]host:port}, or {@code
+   *     redis-sentinel://[:password@]host:port,host:port,…#name} with the Sentinels and what they
+   *     call the Redis
+   * @param sentinels credentials for the Sentinels; those in the URL apply only to the data nodes
+   * @throws RedisException when there is none by then
+   * @throws ConfigException if Redis is in cluster mode, or the Sentinels reject the credentials
+   */
+  public static RedisClients connect(String url, Credentials sentinels) {
+    return connect(url, sentinels, new SystemTiming());
+  }
+
+  /** Connects with the given timing, which {@link #close} closes. */
+  static RedisClients connect(String url, Credentials sentinels, RedisTiming timing) {
+    RedisURI uri = RedisURI.create(url);
+    uri.setTimeout(timing.commandTimeout());
+    for (RedisURI sentinel : uri.getSentinels()) {
+      sentinel.setTimeout(timing.commandTimeout());
+      if (!sentinels.password().isEmpty()) {
+        sentinel.setAuthentication(sentinels.user(), sentinels.password().toCharArray());
+      }
+    }
+    Sockets sockets = new Sockets(!uri.getSentinels().isEmpty(), timing.nanoTime());
+    ClientResources resources =
+        ClientResources.builder()
+            .nettyCustomizer(sockets)
+            .addressResolverGroup(RedisHosts.lookup())
+            .ioThreadPoolSize(2)
+            .computationThreadPoolSize(2)
+            .reconnectDelay(
+                Delay.fullJitter(
+                    Duration.ofMillis(50), Duration.ofSeconds(1), 50, TimeUnit.MILLISECONDS))
+            .build();
+    RedisClient client = RedisClient.create(resources, uri);
+    client.setOptions(
+        ClientOptions.builder()
+            .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
+            .requestQueueSize(MAX_QUEUED_COMMANDS)
+            .replayFilter(command -> true)
+            .timeoutOptions(timeoutOptions(timing))
+            .socketOptions(socketOptions(timing.commandTimeout()))
+            .build());
+    try {
+      return new RedisClients(resources, client, sockets, timing);
+    } catch (RuntimeException e) {
+      timing.close();
+      client.shutdown();
+      resources.shutdown();
+      throw e;
+    }
+  }
+
+  private static TimeoutOptions timeoutOptions(RedisTiming timing) {
+    return TimeoutOptions.builder()
+        .timeoutCommands()
+        .timeoutSource(
+            new TimeoutOptions.TimeoutSource() {
+              @Override
+              public long getTimeout(RedisCommand<?, ?, ?> command) {
+                return timing.commandTimeout().toMillis();
+              }
+
+              @Override
+              public TimeUnit getTimeUnit() {
+                return TimeUnit.MILLISECONDS;
+              }
+            })
+        .build();
+  }
+
+  /**
+   * A machine that vanished, or a firewall that forgot a connection, says nothing: the kernel asks
+   * on a connection that is silent, and gives up one on which nothing is acknowledged. A Redis that
+   * stands still is not affected, as its kernel answers.
+   */
+  private static SocketOptions socketOptions(Duration connectTimeout) {
+    SocketOptions.Builder options =
+        SocketOptions.builder()
+            .connectTimeout(connectTimeout)
+            .keepAlive(
+                KeepAliveOptions.builder()
+                    .enable()
+                    .idle(Duration.ofSeconds(5))
+                    .interval(Duration.ofSeconds(1))
+                    .count(5)
+                    .build());
+    if (EpollProvider.isAvailable()) {
+      options.tcpUserTimeout(
+          TcpUserTimeoutOptions.builder().enable().tcpUserTimeout(UNACKNOWLEDGED).build());
+    }
+    return options.build();
+  }
+
+  /**
+   * Sends a command on the shared connection. Commands of one thread run in the order sent.
+   *
+   * @return completes within {@link #COMMAND_TIMEOUT}, exceptionally with a {@link RedisException}
+   *     when it is not known to be done, and after {@link #close}
+   */
+  public <T> CompletableFuture<T> send(
+      Function<RedisAsyncCommands<String, byte[]>, ? extends CompletionStage<T>> command) {
+    if (closed) {
+      return CompletableFuture.failedFuture(new RedisException("closed"));
+    }
+    try {
+      return command.apply(connection.async()).toCompletableFuture();
+    } catch (RedisException e) {
+      return CompletableFuture.failedFuture(e);
+    } catch (IllegalStateException e) {
+      return CompletableFuture.failedFuture(new RedisException("closed meanwhile", e));
+    }
+  }
+
+  /**
+   * Runs a script. Its answer holds {@code Long}, {@code byte[]} and lists of these.
+   *
+   * @param args texts, numbers and {@code byte[]}
+   */
+  public CompletableFuture<List<Object>> run(LuaScript script, List<String> keys, List<?> args) {
+    String[] keyArray = keys.toArray(String[]::new);
+    byte[][] argArray = args.stream().map(RedisClients::bytes).toArray(byte[][]::new);
+    CompletableFuture<List<Object>> known =
+        send(
+            redis ->
+                redis.<List<Object>>evalsha(
+                    script.sha1(), ScriptOutputType.MULTI, keyArray, argArray));
+    return known.exceptionallyCompose(
+        failure ->
+            cause(failure) instanceof RedisNoScriptException
+                ? send(
+                    redis ->
+                        redis.<List<Object>>eval(
+                            script.text(), ScriptOutputType.MULTI, keyArray, argArray))
+                : CompletableFuture.failedFuture(cause(failure)));
+  }
+
+  /**
+   * The same, in the order of the commands of one thread even when Redis has forgotten the script:
+   * its text goes along each time.
+   */
+  public CompletableFuture<List<Object>> runInOrder(
+      LuaScript script, List<String> keys, List<?> args) {
+    String[] keyArray = keys.toArray(String[]::new);
+    byte[][] argArray = args.stream().map(RedisClients::bytes).toArray(byte[][]::new);
+    return send(
+        redis ->
+            redis.<List<Object>>eval(script.text(), ScriptOutputType.MULTI, keyArray, argArray));
+  }
+
+  /**
+   * A connection of its own for subscriptions, which the caller closes. Blocks until connected, as
+   * long as {@link #connect} does.
+   */
+  public StatefulRedisPubSubConnection<String, byte[]> subscriptions() {
+    return patiently(() -> client.connectPubSub(CODEC));
+  }
+
+  /**
+   * Runs a task again and again on the one timer thread, which it must not block. What it throws is
+   * logged and does not end it.
+   *
+   * @return cancel it to stop
+   */
+  public Future<?> every(Duration period, Runnable task) {
+    return timing.every(period, timerJob.guard(task));
+  }
+
+  /** Returns the monotonic time on the clock that drives {@link #every}. */
+  public long nanoTime() {
+    return timing.nanoTime();
+  }
+
+  /** Returns the command timeout, which is {@link #COMMAND_TIMEOUT} except in tests. */
+  public Duration commandTimeout() {
+    return timing.commandTimeout();
+  }
+
+  /** Whether Redis answered within the last seconds. */
+  public boolean isReady() {
+    return !closed
+        && connection.isOpen()
+        && timing.nanoTime() - lastPulseNanos < 3 * PULSE_MILLIS * 1_000_000;
+  }
+
+  /** Closes every connection; adapters are closed before. Idempotent. */
+  @Override
+  public void close() {
+    if (closed) {
+      return;
+    }
+    closed = true;
+    timing.close();
+    client.shutdown(Duration.ZERO, COMMAND_TIMEOUT);
+    resources
+        .shutdown(0, COMMAND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .awaitUninterruptibly(COMMAND_TIMEOUT.toMillis());
+  }
+
+  /** The text of a bulk answer. */
+  public static String text(Object answer) {
+    return new String((byte[]) answer, StandardCharsets.UTF_8);
+  }
+
+  private void pulse() {
+    send(RedisAsyncCommands::ping).thenAccept(pong -> lastPulseNanos = timing.nanoTime());
+    if (timing.nanoTime() - lastPulseNanos > SILENCE.toNanos()) {
+      sockets.leave(timing.nanoTime());
+    }
+  }
+
+  /** The open sockets of this process to a Redis that may be replaced while they stay open. */
+  private static final class Sockets implements NettyCustomizer {
+    private final boolean replaceable;
+    private final ChannelGroup open = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE);
+    private long leftNanos;
+
+    Sockets(boolean replaceable, long nowNanos) {
+      this.replaceable = replaceable;
+      this.leftNanos = nowNanos;
+    }
+
+    @Override
+    public void afterChannelInitialized(Channel channel) {
+      if (replaceable) {
+        open.add(channel);
+      }
+    }
+
+    /**
+     * Has every connection made anew, to whichever Redis is in use now; not again while that may
+     * still go on. On the timer thread.
+     */
+    void leave(long nowNanos) {
+      if (!open.isEmpty() && nowNanos - leftNanos > SILENCE.toNanos()) {
+        leftNanos = nowNanos;
+        LOG.atWarn().log("Redis is silent: asking the Sentinels which one to use");
+        open.close();
+      }
+    }
+  }
+
+  private static byte[] bytes(Object arg) {
+    return arg instanceof byte[] raw ? raw : arg.toString().getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static Throwable cause(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return failure instanceof CompletionException && cause != null ? cause : failure;
+  }
+
+  private static <T> T patiently(Supplier<T> connect) {
+    long end = System.nanoTime() + PATIENCE.toNanos();
+    boolean told = false;
+    while (true) {
+      try {
+        return connect.get();
+      } catch (RedisException e) {
+        if (System.nanoTime() > end || Thread.currentThread().isInterrupted()) {
+          throw e;
+        }
+        if (!told) {
+          LOG.atInfo().log("waiting for Redis");
+          told = true;
+        }
+        LockSupport.parkNanos(250_000_000);
+      }
+    }
+  }
+}

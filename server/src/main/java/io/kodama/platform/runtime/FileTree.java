@@ -1,0 +1,58 @@
+package io.kodama.platform.runtime;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A folder with all that is in it. Any thread; blocks. */
+public final class FileTree {
+
+  private FileTree() {}
+
+  /** Does nothing where there is none. */
+  public static void delete(Path folder) throws IOException {
+    if (!Files.exists(folder)) {
+      return;
+    }
+    List<Path> contents;
+    try (Stream<Path> walk = Files.walk(folder)) {
+      contents = walk.sorted(Comparator.reverseOrder()).toList();
+    }
+    for (Path path : contents) {
+      Files.delete(path);
+    }
+  }
+
+  /** Copies a folder to a new one, with file modes and symbolic links. */
+  public static void copy(Path source, Path target) throws IOException {
+    List<Path> contents;
+    try (Stream<Path> walk = Files.walk(source)) {
+      contents = walk.toList();
+    }
+    for (Path path : contents) {
+      Files.copy(
+          path,
+          target.resolve(source.relativize(path)),
+          LinkOption.NOFOLLOW_LINKS,
+          StandardCopyOption.COPY_ATTRIBUTES);
+    }
+  }
+
+  /** In bytes; of a folder that changes meanwhile, about so many. */
+  public static long size(Path folder) throws IOException {
+    try (Stream<Path> walk = Files.walk(folder)) {
+      return walk.mapToLong(file -> file.toFile().length()).sum();
+    } catch (NoSuchFileException e) {
+      return 0;
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+}

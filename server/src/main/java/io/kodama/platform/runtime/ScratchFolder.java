@@ -1,0 +1,91 @@
+package io.kodama.platform.runtime;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Like {@link ScratchFile}, for what must have a name. A lock tells that somebody is at work in it:
+ * what a killed process leaves behind, {@link #sweep} removes. For one owner.
+ */
+public final class ScratchFolder implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ScratchFolder.class);
+  private static final String PREFIX = "kodama-scratch-";
+  private static final String LOCK = "~lock";
+
+  private final Path folder;
+  private final FileChannel lock;
+
+  private ScratchFolder(Path folder, FileChannel lock) {
+    this.folder = folder;
+    this.lock = lock;
+  }
+
+  /**
+   * @param place where it is made
+   */
+  public static ScratchFolder in(Path place) throws IOException {
+    Path folder = Files.createTempDirectory(place, PREFIX);
+    FileChannel lock =
+        FileChannel.open(
+            folder.resolve(LOCK), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+    lock.lock();
+    return new ScratchFolder(folder, lock);
+  }
+
+  /** Where files with names may be put. */
+  public Path path() {
+    return folder;
+  }
+
+  /** Removes what processes left in a place that have ended since. */
+  public static void sweep(Path place) {
+    try (DirectoryStream<Path> folders = Files.newDirectoryStream(place, PREFIX + "*")) {
+      for (Path folder : folders) {
+        sweepIfLeft(folder);
+      }
+    } catch (IOException e) {
+      LOG.debug("cannot look for what was left in {}: {}", place, e.toString());
+    }
+  }
+
+  private static void sweepIfLeft(Path folder) {
+    try (FileChannel channel = FileChannel.open(folder.resolve(LOCK), StandardOpenOption.WRITE);
+        FileLock lock = channel.tryLock()) {
+      if (lock != null) {
+        remove(folder);
+      }
+    } catch (OverlappingFileLockException e) {
+      LOG.trace("{} is in use by this process", folder);
+    } catch (IOException e) {
+      LOG.debug("{} stays: {}", folder, e.toString());
+    }
+  }
+
+  private static void remove(Path folder) throws IOException {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+      for (Path file : files) {
+        Files.delete(file);
+      }
+    }
+    Files.delete(folder);
+  }
+
+  @Override
+  public void close() {
+    try (lock) {
+      remove(folder);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,65 @@
+package io.kodama.platform.slack;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.model.Shortcodes;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A button of a message of Slack that calls its program back. One that leads somewhere is a link in
+ * the text instead: see {@link SlackText}.
+ *
+ * @param id its {@code action_id}, where it has none its {@code value}; of an attachment its {@code
+ *     value}, else its {@code name}. The first of these that no button before it has
+ * @param style {@code primary}, {@code danger}, or an empty text
+ */
+public record Pressable(String id, String label, String style) {
+
+  /** Levels of JSON nesting. Block Kit needs about half as many. */
+  private static final int MAX_DEPTH = 24;
+
+  /** All of a message, in their order. Any thread. */
+  public static List<Pressable> of(JsonNode message) {
+    List<Pressable> found = new ArrayList<>();
+    Set<String> ids = new HashSet<>();
+    addBlocks(message.path("blocks"), 0, ids, found);
+    for (JsonNode attachment : message.path("attachments")) {
+      addBlocks(attachment.path("blocks"), 0, ids, found);
+      for (JsonNode action : attachment.path("actions")) {
+        String label = action.path("text").asText("");
+        add(action, label, List.of("value", "name"), ids, found);
+      }
+    }
+    return found;
+  }
+
+  /** A button can be an action, an accessory, or part of a card, a container or a table. */
+  private static void addBlocks(JsonNode node, int depth, Set<String> ids, List<Pressable> found) {
+    add(node, node.path("text").path("text").asText(""), List.of("action_id", "value"), ids, found);
+    if (depth < MAX_DEPTH) {
+      for (JsonNode child : node) {
+        addBlocks(child, depth + 1, ids, found);
+      }
+    }
+  }
+
+  private static void add(
+      JsonNode button, String label, List<String> names, Set<String> ids, List<Pressable> found) {
+    if (!button.path("type").asText().equals("button") || button.hasNonNull("url")) {
+      return;
+    }
+    Stream.concat(names.stream().map(name -> button.path(name).asText("")), Stream.of(label))
+        .filter(id -> !id.isBlank() && !ids.contains(id))
+        .findFirst()
+        .ifPresent(
+            id -> {
+              ids.add(id);
+              boolean hasEmoji = button.path("text").path("emoji").asBoolean(true);
+              String shown = hasEmoji ? Shortcodes.replace(label, EmojiNames::inText) : label;
+              found.add(new Pressable(id, shown, button.path("style").asText("")));
+            });
+  }
+}

@@ -1,0 +1,69 @@
+package io.kodama.platform.telemetry;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * How often something took how long, in buckets. Buckets of different processes and times add up,
+ * which percentiles do not.
+ *
+ * @param buckets by upper bound in nanoseconds, counts of that bucket alone; empty ones left out
+ */
+public record Latency(NavigableMap<Long, Long> buckets) {
+
+  public static final Latency NONE = new Latency(new TreeMap<>());
+
+  public Latency {
+    buckets = Collections.unmodifiableNavigableMap(new TreeMap<>(buckets));
+  }
+
+  public long count() {
+    return buckets.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  public Latency plus(Latency other) {
+    NavigableMap<Long, Long> sum = new TreeMap<>(buckets);
+    other.buckets.forEach((bound, count) -> sum.merge(bound, count, Long::sum));
+    return new Latency(sum);
+  }
+
+  /** What came since an earlier reading of the same thing. */
+  public Latency since(Latency earlier) {
+    NavigableMap<Long, Long> difference = new TreeMap<>();
+    buckets.forEach(
+        (bound, count) -> {
+          long more = count - earlier.buckets.getOrDefault(bound, 0L);
+          if (more > 0) {
+            difference.put(bound, more);
+          }
+        });
+    return new Latency(difference);
+  }
+
+  /**
+   * The time that so many took at most, in milliseconds, as near as the buckets tell: within one, a
+   * straight line. Zero when there is none.
+   *
+   * @param fraction 0 to 1, for example 0.99
+   */
+  public double percentileMillis(double fraction) {
+    double wanted = fraction * count();
+    double below = 0;
+    long lower = 0;
+    for (Map.Entry<Long, Long> bucket : buckets.entrySet()) {
+      long upper = bucket.getKey();
+      if (below + bucket.getValue() >= wanted) {
+        SortedMap<Long, Long> before = buckets.headMap(upper);
+        lower = Math.max(lower, before.isEmpty() ? upper / 2 : before.lastKey());
+        double within = (wanted - below) / bucket.getValue();
+        return (lower + within * (upper - lower)) / 1e6;
+      }
+      below += bucket.getValue();
+      lower = upper;
+    }
+    return lower / 1e6;
+  }
+}

@@ -1,0 +1,43 @@
+package io.kodama.platform.tls;
+
+import io.kodama.platform.config.ConfigException;
+import io.kodama.platform.config.SettingFile;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.util.List;
+
+/** Who vouches for the certificates of others, where a setting names them. */
+public final class Authorities {
+
+  private Authorities() {}
+
+  /**
+   * @param setting its key, with which a problem begins
+   * @param value PEM, or the path of such a file
+   * @throws ConfigException when there is none in it, or it cannot be read
+   */
+  public static List<Certificate> read(String setting, String value) {
+    byte[] pem =
+        value.contains("-----BEGIN ")
+            ? value.getBytes(StandardCharsets.UTF_8)
+            : SettingFile.read(setting, Path.of(value));
+    List<Certificate> certificates = List.of();
+    CertificateException failure = null;
+    try {
+      certificates =
+          List.copyOf(
+              CertificateFactory.getInstance("X.509")
+                  .generateCertificates(new ByteArrayInputStream(pem)));
+    } catch (CertificateException e) {
+      failure = e;
+    }
+    if (certificates.isEmpty()) {
+      throw new ConfigException(setting + ": it holds no certificate in PEM", failure);
+    }
+    return certificates;
+  }
+}

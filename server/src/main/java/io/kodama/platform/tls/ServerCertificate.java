@@ -1,0 +1,154 @@
+package io.kodama.platform.tls;
+
+import io.kodama.platform.config.ConfigException;
+import io.kodama.platform.config.HttpConfig;
+import java.io.ByteArrayInputStream;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A certificate with its key.
+ *
+ * @param chain the server's own first, then those that vouch for it
+ */
+public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
+
+  private static final Duration MAX_NOTICE = Duration.ofDays(30);
+
+  /** The type of a DNS name among the subject alternative names (RFC 5280). */
+  private static final Integer DNS_NAME = 2;
+
+  public ServerCertificate {
+    chain = List.copyOf(chain);
+  }
+
+  /**
+   * Reads and checks both files.
+   *
+   * @throws ConfigException naming the setting, the file and what is wrong with it
+   */
+  public static ServerCertificate read(HttpConfig.Tls files) {
+    return of(CertificateFiles.read(files));
+  }
+
+  static ServerCertificate of(CertificateFiles read) {
+    Path certificateFile = read.files().certificate();
+    Path keyFile = read.files().key();
+    List<X509Certificate> chain = certificates(read.certificate(), certificateFile);
+    Pem key =
+        Pem.parts(read.key()).stream()
+            .filter(Pem::isKey)
+            .findFirst()
+            .orElseThrow(
+                () -> refusal(CertificateFiles.KEY, keyFile, "holds no private key in PEM"));
+    if (key.encrypted()) {
+      throw refusal(
+          CertificateFiles.KEY,
+          keyFile,
+          "is encrypted: write it without its password (openssl pkey -in OLD -out NEW) and let only the server's user read it");
+    }
+    try {
+      return PrivateKeys.of(key, chain.getFirst().getPublicKey())
+          .map(own -> new ServerCertificate(chain, own))
+          .orElseThrow(
+              () ->
+                  refusal(
+                      CertificateFiles.KEY,
+                      keyFile,
+                      "does not belong to the first certificate in " + certificateFile));
+    } catch (GeneralSecurityException | IllegalArgumentException e) {
+      throw refusal(CertificateFiles.KEY, keyFile, "cannot be used (" + e.getMessage() + ")");
+    }
+  }
+
+  private static List<X509Certificate> certificates(String file, Path path) {
+    List<X509Certificate> chain = new ArrayList<>();
+    try {
+      CertificateFactory x509 = CertificateFactory.getInstance("X.509");
+      for (Pem part : Pem.parts(file)) {
+        if (part.isCertificate()) {
+          chain.add(
+              (X509Certificate) x509.generateCertificate(new ByteArrayInputStream(part.content())));
+        }
+      }
+    } catch (CertificateException | IllegalArgumentException e) {
+      throw refusal(CertificateFiles.CERTIFICATE, path, "is damaged (" + e.getMessage() + ")");
+    }
+    if (chain.isEmpty()) {
+      throw refusal(CertificateFiles.CERTIFICATE, path, "holds no certificate in PEM");
+    }
+    return chain;
+  }
+
+  private static ConfigException refusal(String setting, Path file, String what) {
+    return new ConfigException(List.of("%s: %s %s".formatted(setting, file, what)));
+  }
+
+  Duration lifetime() {
+    return Duration.between(chain.getFirst().getNotBefore().toInstant(), end());
+  }
+
+  /**
+   * Returns when renewal becomes overdue: a quarter of the lifetime, but at most 30 days, before
+   * expiry. ACME clients renew when a third is left, so a working renewal never gets this far.
+   */
+  Instant overdueAt() {
+    Duration quarter = lifetime().dividedBy(4);
+    return end().minus(quarter.compareTo(MAX_NOTICE) < 0 ? quarter : MAX_NOTICE);
+  }
+
+  /** Returns whether the certificate lists exactly this DNS name. */
+  boolean isFor(String domain) {
+    try {
+      Collection<List<?>> names = chain.getFirst().getSubjectAlternativeNames();
+      return names != null
+          && names.stream()
+              .anyMatch(
+                  name ->
+                      DNS_NAME.equals(name.get(0))
+                          && domain.equalsIgnoreCase(String.valueOf(name.get(1))));
+    } catch (CertificateException e) {
+      return false;
+    }
+  }
+
+  /** The last moment at which clients accept it. */
+  public Instant end() {
+    return chain.getFirst().getNotAfter().toInstant();
+  }
+
+  /** What whoever runs the server should know of its time; empty when all is well. */
+  public Optional<String> warning(Instant now) {
+    Instant begin = chain.getFirst().getNotBefore().toInstant();
+    String day = end().atZone(ZoneOffset.UTC).toLocalDate().toString();
+    if (now.isAfter(end())) {
+      return Optional.of("the certificate ended on " + day + ": clients refuse it; renew it");
+    }
+    if (now.isBefore(begin)) {
+      return Optional.of(
+          "the certificate begins at "
+              + begin
+              + ": until then clients refuse it; is the clock right?");
+    }
+    return now.isAfter(overdueAt())
+        ? Optional.of("the certificate ends on " + day + "; renew it")
+        : Optional.empty();
+  }
+
+  /** Without the key. */
+  @Override
+  public String toString() {
+    return "ServerCertificate[" + chain.getFirst().getSubjectX500Principal() + "]";
+  }
+}

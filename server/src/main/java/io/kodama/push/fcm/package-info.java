@@ -1,5 +1,0 @@
-/** Adapter: Android apps, through Firebase Cloud Messaging's HTTP v1 API. */
-@NullMarked
-package io.kodama.push.fcm;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Lists of people as offices save them: {@link io.kodama.roster.Roster} finds who is meant in a
- * CSV, whatever its encoding, its separators and what stands around its heading.
- */
-@NullMarked
-package io.kodama.roster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * What several parts need and none owns: rates, backoff, handing over work. Uses nothing of ours.
- */
-@NullMarked
-package io.kodama.runtime;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The index on Apache Lucene, in a folder of this server. */
-@NullMarked
-package io.kodama.search.lucene;
-
-import org.jspecify.annotations.NullMarked;

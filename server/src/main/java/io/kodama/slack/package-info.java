@@ -1,5 +1,0 @@
-/** Around the server: texts as Slack's programs write them, read as Markdown. */
-@NullMarked
-package io.kodama.slack;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.admission;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.api;
-
-import org.jspecify.annotations.NullMarked;

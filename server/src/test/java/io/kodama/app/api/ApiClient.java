@@ -1,0 +1,105 @@
+package io.kodama.app.api;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.core.rest.Api;
+import io.kodama.core.rest.RawRequest;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Calls the API of one server, and holds each exchange to its description. Thread-safe. */
+public final class ApiClient {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  private final URI base;
+  private final ApiDescription description;
+
+  ApiClient(URI base, ApiDescription description) {
+    this.base = base;
+    this.description = description;
+  }
+
+  public URI base() {
+    return base;
+  }
+
+  /** A call under {@code /api/v1} of somebody with a token. */
+  public Reply call(@Nullable String token, String method, String path) {
+    return call(token, method, path, null);
+  }
+
+  /**
+   * The same with a body.
+   *
+   * @param body text and bytes go as they are, anything else as JSON
+   */
+  public Reply call(@Nullable String token, String method, String path, @Nullable Object body) {
+    return exchange(method, Api.BASE + path, body, authorization(token));
+  }
+
+  /** A call with headers of its own, under the root. */
+  public Reply exchange(
+      String method, String target, @Nullable Object body, Map<String, String> headers) {
+    byte[] sent = bytes(body);
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(base + target))
+            .timeout(Duration.ofSeconds(60))
+            .method(
+                method, sent == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(sent));
+    headers.forEach(request::header);
+    try {
+      HttpResponse<String> response = HTTP.send(request.build(), BodyHandlers.ofString());
+      Reply reply = new Reply(response.statusCode(), response.headers(), response.body());
+      description.check(method, target, sent, reply);
+      return reply;
+    } catch (IOException e) {
+      throw new AssertionError(method + " " + target, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new AssertionError(e);
+    }
+  }
+
+  /** The status of a download, without fetching it. */
+  public int status(String target, Map<String, String> headers) {
+    StringBuilder request = new StringBuilder("HEAD " + target + " HTTP/1.1\r\nHost: kodama\r\n");
+    headers.forEach((name, value) -> request.append(name + ": " + value + "\r\n"));
+    try (RawRequest raw = RawRequest.to(base, request + "\r\n")) {
+      return Integer.parseInt(raw.head().split(" ", 3)[1]);
+    }
+  }
+
+  /** The headers with which an API key acts for a user. */
+  public static Map<String, String> onBehalfOf(String key, Person user) {
+    return Map.of("Authorization", "Bearer " + key, "Kodama-User", user.id());
+  }
+
+  public static Map<String, String> authorization(@Nullable String token) {
+    return token == null ? Map.of() : Map.of("Authorization", "Bearer " + token);
+  }
+
+  private static byte @Nullable [] bytes(@Nullable Object body) {
+    try {
+      return switch (body) {
+        case null -> null;
+        case byte[] raw -> raw;
+        case String text -> text.getBytes(StandardCharsets.UTF_8);
+        default -> JSON.writeValueAsBytes(body);
+      };
+    } catch (JsonProcessingException e) {
+      throw new AssertionError(e);
+    }
+  }
+}

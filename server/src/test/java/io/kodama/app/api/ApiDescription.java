@@ -1,0 +1,207 @@
+package io.kodama.app.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.kodama.docs.Description;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds each exchange of the tests to {@code docs/openapi.yaml}: what was answered has a status and
+ * a form that are described, and what was granted was asked for as described.
+ */
+public final class ApiDescription {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String FILE = "openapi.yaml";
+
+  private final Description requests = Description.open(FILE);
+  private final Description answers = Description.closed(FILE);
+  private final List<Operation> operations = new ArrayList<>();
+
+  /**
+   * An operation of the description.
+   *
+   * @param path as a request has it, parameters in braces
+   */
+  public record Operation(String method, String path, String pointer, Pattern form) {
+
+    public String name() {
+      return method + " " + path;
+    }
+
+    private boolean isAt(String requested) {
+      return form.matcher(requested).matches();
+    }
+  }
+
+  ApiDescription() {
+    answers
+        .at("/paths")
+        .properties()
+        .forEach(path -> path.getValue().properties().forEach(part -> add(path.getKey(), part)));
+    operations.sort(Comparator.comparing((Operation o) -> o.path().contains("{")));
+  }
+
+  private void add(String path, Map.Entry<String, JsonNode> part) {
+    if (!List.of("head", "get", "put", "post", "patch", "delete").contains(part.getKey())) {
+      return;
+    }
+    String at = "/paths/" + path.replace("/", "~1");
+    String full =
+        answers.at(at).has("servers") ? path : answers.at("/servers/0/url").textValue() + path;
+    Pattern form = Pattern.compile(full.replaceAll("[{][a-z_]+[}]", "[^/]+"));
+    String method = part.getKey().toUpperCase(Locale.ROOT);
+    operations.add(new Operation(method, full, at + "/" + part.getKey(), form));
+  }
+
+  public List<Operation> operations() {
+    return List.copyOf(operations);
+  }
+
+  /** The statuses that an operation may have. */
+  List<String> statuses(Operation operation) {
+    List<String> statuses = new ArrayList<>();
+    answers.at(operation.pointer() + "/responses").fieldNames().forEachRemaining(statuses::add);
+    return statuses;
+  }
+
+  /** The body of its first example; null when it takes none. */
+  @Nullable String exampleOfBody(Operation operation) {
+    JsonNode examples =
+        requests.at(operation.pointer() + "/requestBody/content/application~1json/examples");
+    return examples.isMissingNode()
+        ? null
+        : requests.resolve(examples.iterator().next()).get("value").toString();
+  }
+
+  public boolean takesBody(Operation operation) {
+    return !answers.at(operation.pointer() + "/requestBody").isMissingNode();
+  }
+
+  /** The security schemes that open an operation; empty for one that is open to all. */
+  public List<String> schemes(Operation operation) {
+    JsonNode own = answers.at(operation.pointer() + "/security");
+    JsonNode schemes = own.isMissingNode() ? answers.at("/security") : own;
+    List<String> names = new ArrayList<>();
+    for (JsonNode alternative : schemes) {
+      if (alternative.isEmpty()) {
+        return List.of();
+      }
+      alternative.fieldNames().forEachRemaining(names::add);
+    }
+    return names;
+  }
+
+  /** Throws when an exchange is not as described. */
+  void check(String method, String target, byte @Nullable [] body, Reply reply) {
+    String path = target.split("\\?", 2)[0];
+    String what = method + " " + target + " → " + reply.status() + " " + reply.body();
+    Optional<Operation> operation =
+        operations.stream().filter(o -> o.method().equals(method) && o.isAt(path)).findFirst();
+    if (operation.isEmpty()) {
+      boolean known = operations.stream().anyMatch(o -> o.isAt(path));
+      assertThat(reply.status()).as(what).isEqualTo(known ? 405 : 404);
+      checkAnswer(
+          what, "/components/responses/" + (known ? "MethodNotAllowed" : "NotFound"), reply);
+      return;
+    }
+    String pointer = operation.get().pointer();
+    assertThat(statuses(operation.get())).as(what).contains(Integer.toString(reply.status()));
+    checkAnswer(what, pointer + "/responses/" + reply.status(), reply);
+    if (reply.status() / 100 == 2) {
+      checkBody(what, pointer, body);
+      checkQuery(what, pointer, target);
+    }
+  }
+
+  private void checkAnswer(String what, String pointer, Reply reply) {
+    JsonNode described = answers.at(pointer);
+    described.path("headers").properties().forEach(header -> checkHeader(what, header, reply));
+    if (!described.has("content")) {
+      assertThat(reply.body()).as(what).isEmpty();
+      return;
+    }
+    String type = reply.headers().firstValue("Content-Type").orElse("none").split(";", 2)[0];
+    assertThat(described.get("content").has(type)).as(what + " as " + type).isTrue();
+    JsonNode schema = described.get("content").get(type).get("schema");
+    JsonNode value =
+        type.endsWith("json") ? reply.json() : JsonNodeFactory.instance.textNode(reply.body());
+    assertThat(answers.faults(schema, value)).as(what).isEmpty();
+  }
+
+  private void checkHeader(String what, Map.Entry<String, JsonNode> header, Reply reply) {
+    Optional<String> value = reply.headers().firstValue(header.getKey());
+    assertThat(value).as(what + ": " + header.getKey()).isPresent();
+    JsonNode schema = answers.resolve(header.getValue()).get("schema");
+    assertThat(answers.faults(schema, parameter(schema, value.get()))).as(what).isEmpty();
+  }
+
+  private void checkBody(String what, String pointer, byte @Nullable [] body) {
+    JsonNode described = requests.at(pointer + "/requestBody");
+    if (described.isMissingNode() || (body == null && !described.has("required"))) {
+      return;
+    }
+    assertThat(body).as(what).isNotNull();
+    if (!described.get("content").has("application/json")) {
+      return; // a file
+    }
+    JsonNode schema = described.get("content").get("application/json").get("schema");
+    try {
+      assertThat(requests.faults(schema, JSON.readTree(body))).as(what).isEmpty();
+    } catch (IOException e) {
+      throw new AssertionError(what, e);
+    }
+  }
+
+  private void checkQuery(String what, String pointer, String target) {
+    if (!target.contains("?")) {
+      return;
+    }
+    for (String pair : target.split("\\?", 2)[1].split("&", -1)) {
+      String[] parts = pair.split("=", 2);
+      JsonNode schema =
+          Stream.of(
+                  requests.at(pointer + "/parameters"),
+                  requests.at(pointer.substring(0, pointer.lastIndexOf('/')) + "/parameters"))
+              .flatMap(list -> list.valueStream())
+              .map(requests::resolve)
+              .filter(parameter -> parameter.path("name").asText().equals(parts[0]))
+              .map(parameter -> parameter.get("schema"))
+              .findFirst()
+              .orElseThrow(() -> new AssertionError(what + ": " + parts[0] + " is not described"));
+      String value = URLDecoder.decode(parts[1], StandardCharsets.UTF_8);
+      assertThat(requests.faults(schema, parameter(requests.resolve(schema), value)))
+          .as(what)
+          .isEmpty();
+    }
+  }
+
+  private static JsonNode parameter(JsonNode schema, String value) {
+    if (schema.path("type").asText().equals("boolean") && value.matches("true|false")) {
+      return JsonNodeFactory.instance.booleanNode(Boolean.parseBoolean(value));
+    }
+    return schema.path("type").asText().equals("integer") && value.matches("-?[0-9]{1,30}")
+        ? JsonNodeFactory.instance.numberNode(new BigInteger(value))
+        : JsonNodeFactory.instance.textNode(value);
+  }
+
+  /** The operation's {@code x-permission}; empty if it declares none. */
+  String permission(Operation operation) {
+    return requests.at(operation.pointer() + "/x-permission").asText();
+  }
+}

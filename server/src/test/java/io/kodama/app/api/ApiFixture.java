@@ -1,0 +1,730 @@
+package io.kodama.app.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.app.ApiAuth;
+import io.kodama.app.ApiPorts;
+import io.kodama.app.AuthStores;
+import io.kodama.app.PeoplePorts;
+import io.kodama.core.api.ServerFacts;
+import io.kodama.core.audit.AuditStore;
+import io.kodama.core.auth.AccessTokens;
+import io.kodama.core.auth.ApiKeyWatch;
+import io.kodama.core.auth.ApiKeys;
+import io.kodama.core.auth.Origin;
+import io.kodama.core.auth.Revocations;
+import io.kodama.core.auth.SigningKeys;
+import io.kodama.core.auth.TeamRules;
+import io.kodama.core.balance.memory.OnlyWorker;
+import io.kodama.core.delivery.memory.MemoryDelivery;
+import io.kodama.core.ingest.IngestLog;
+import io.kodama.core.ingest.memory.MemoryIngestLog;
+import io.kodama.core.intake.Intake;
+import io.kodama.core.intake.StoredDelay;
+import io.kodama.core.live.memory.MemoryLiveBus;
+import io.kodama.core.presence.memory.MemoryPresence;
+import io.kodama.core.rest.Api;
+import io.kodama.core.rest.ApiSettings;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.room.CursorStore;
+import io.kodama.core.room.MemberStateStore;
+import io.kodama.core.room.PostgresRoomStore;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.Credential;
+import io.kodama.core.store.RoomStore.NewRoom;
+import io.kodama.core.store.postgres.MentionStore;
+import io.kodama.core.store.postgres.PostgresChangeStore;
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.PostgresMessageStore;
+import io.kodama.core.store.postgres.TestPostgres;
+import io.kodama.core.store.postgres.ThreadStore;
+import io.kodama.core.user.ExternalIdStore;
+import io.kodama.core.user.ProfileStore;
+import io.kodama.core.user.SettingsStore;
+import io.kodama.core.user.TokenStore;
+import io.kodama.core.user.TokenStore.Right;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserStore.NewUser;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.core.worker.Worker;
+import io.kodama.feature.attachments.FileFigureStore;
+import io.kodama.feature.attachments.FileLinks;
+import io.kodama.feature.attachments.FilePorts;
+import io.kodama.feature.attachments.FileStore;
+import io.kodama.feature.attachments.Quotas;
+import io.kodama.feature.attachments.Receiver;
+import io.kodama.feature.attachments.UploadStore;
+import io.kodama.feature.attachments.Uploads;
+import io.kodama.feature.compliance.ArchiveStore;
+import io.kodama.feature.compliance.HoldStore;
+import io.kodama.feature.compliance.PostgresRetentionStore;
+import io.kodama.feature.email.LetterStore;
+import io.kodama.feature.email.Mailer;
+import io.kodama.feature.emoji.EmojiStore;
+import io.kodama.feature.importexport.NoMoves;
+import io.kodama.feature.integrations.bots.BotStore;
+import io.kodama.feature.integrations.bots.Bots;
+import io.kodama.feature.integrations.bots.Programs;
+import io.kodama.feature.integrations.bots.TestPrograms;
+import io.kodama.feature.integrations.incoming.WebhookStore;
+import io.kodama.feature.integrations.incoming.Webhooks;
+import io.kodama.feature.integrations.outgoing.ListenerStore;
+import io.kodama.feature.invitations.Invitations;
+import io.kodama.feature.invitations.InviteStore;
+import io.kodama.feature.mcp.AssistantStore;
+import io.kodama.feature.mcp.Assistants;
+import io.kodama.feature.notifications.PushOffer;
+import io.kodama.feature.notifications.store.DeviceStore;
+import io.kodama.feature.rooms.RoomCareStore;
+import io.kodama.feature.saved.SavedStore;
+import io.kodama.feature.search.Finder;
+import io.kodama.feature.search.Indexes;
+import io.kodama.feature.search.PostgresSearchStore;
+import io.kodama.feature.search.SearchStore;
+import io.kodama.feature.search.index.lucene.LuceneShelf;
+import io.kodama.feature.signin.Accounts;
+import io.kodama.feature.signin.Accounts.SignUp;
+import io.kodama.feature.signin.Identities;
+import io.kodama.feature.signin.oidc.IdentityStore;
+import io.kodama.feature.signin.oidc.OpenIdProviders;
+import io.kodama.feature.signin.passkey.PasskeyStore;
+import io.kodama.feature.signin.passkey.Passkeys;
+import io.kodama.feature.signin.password.ResetCodes;
+import io.kodama.feature.signin.password.ResetStore;
+import io.kodama.feature.signin.password.TestPasswords;
+import io.kodama.feature.signin.session.CredentialRegistry;
+import io.kodama.feature.signin.session.CredentialRegistry.Issue;
+import io.kodama.feature.signin.session.CredentialStore;
+import io.kodama.feature.signin.session.Grant;
+import io.kodama.feature.signin.twofactor.SecondStepStore;
+import io.kodama.feature.signin.twofactor.SecondSteps;
+import io.kodama.feature.users.People;
+import io.kodama.feature.users.PeopleStore;
+import io.kodama.model.PushKind;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import io.kodama.platform.blob.FileVault;
+import io.kodama.platform.blob.UploadParts;
+import io.kodama.platform.blob.folder.FolderVault;
+import io.kodama.platform.config.AuthConfig;
+import io.kodama.platform.config.IngestConfig;
+import io.kodama.platform.config.Network;
+import io.kodama.platform.config.Origins;
+import io.kodama.platform.config.PresenceConfig;
+import io.kodama.platform.config.ProviderConfig;
+import io.kodama.platform.config.Rate;
+import io.kodama.platform.config.TeamChoices;
+import io.kodama.platform.config.WorkerConfig;
+import io.kodama.platform.ids.IdGenerator;
+import io.kodama.platform.ids.NodeNumber;
+import io.kodama.platform.image.Previews;
+import io.kodama.platform.mail.Carrier;
+import io.kodama.platform.operations.ProcessSample;
+import io.kodama.platform.operations.Samples;
+import io.kodama.platform.operations.Upkeep;
+import io.kodama.platform.operations.memory.MemorySampleBoard;
+import io.kodama.platform.outbound.Reach;
+import io.kodama.platform.ratelimit.memory.MemoryRateLimiter;
+import io.kodama.platform.telemetry.Metrics;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerOptions;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The API with all that is behind it: a real PostgreSQL, the worker, and the adapters of a single
+ * process. One for the whole run of the JVM; whoever needs other settings serves it once more, on
+ * another port. Thread-safe.
+ */
+public final class ApiFixture {
+
+  /** The API key given by configuration; an operator may make up anything. */
+  public static final String CONFIGURED_KEY = "made.up.by-an-operator";
+
+  /** Of everybody who has one; the one in the description's examples. */
+  public static final String PASSWORD = "correct horse battery";
+
+  /** A timeout that only a hanging test reaches. */
+  public static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  /** The addresses that bots may have. */
+  public static final Reach LOOPBACK = new Reach(List.of(Network.parse("127.0.0.1")));
+
+  private static final InstantSource CLOCK = InstantSource.system();
+  private static final Rate HARDLY_LIMITED = Rate.perSecond(1_000_000, 1_000_000);
+
+  private final AtomicInteger names = new AtomicInteger();
+  private final ApiDescription description = new ApiDescription();
+  private final Metrics metrics = new Metrics();
+  private final Vertx vertx = Vertx.vertx();
+  private final ExecutorService virtualThreads = Executors.newVirtualThreadPerTaskExecutor();
+  public final PostgresDatabase database = TestPostgres.migrated();
+  private final IdGenerator ids = new IdGenerator(NodeNumber.fixed(1), CLOCK);
+  private final TokenStore tokenStore = new TokenStore(database);
+  private final MemoryDelivery delivery = new MemoryDelivery("test");
+  private final MemoryIngestLog ingest =
+      new MemoryIngestLog(new IngestConfig(4, 20_000, 1 << 24, 500, 1 << 18, TIMEOUT), metrics);
+  private final Accounts accounts;
+  private final CredentialRegistry credentials;
+  private final SecondSteps secondSteps;
+  private final Identities identities;
+  private final Person admin;
+  private final Programs programs = TestPrograms.withTimeout(TIMEOUT, LOOPBACK);
+  private volatile @Nullable Instant twoFactorTime;
+
+  public final UserStore users = new UserStore(database);
+  public final PostgresRoomStore rooms = new PostgresRoomStore(database);
+  public final PostgresMessageStore messages = new PostgresMessageStore(database, ids);
+  public final Revocations revocations = new Revocations(Duration.ofHours(1), CLOCK);
+  private final Bots bots = new Bots(new BotStore(database), ids, CLOCK);
+  public final AccessTokens tokens =
+      new AccessTokens(SigningKeys.ephemeral(), revocations, CLOCK).with(bots);
+  public final ApiKeys apiKeys = new ApiKeys(tokenStore, Optional.of(CONFIGURED_KEY), CLOCK);
+  public final ApiKeyWatch apiKeyWatch = new ApiKeyWatch(tokenStore);
+  public final MemoryLiveBus live = new MemoryLiveBus(1_000, 256 * 1024, System::nanoTime);
+  public final MemoryPresence presence =
+      new MemoryPresence(new PresenceConfig(Duration.ofHours(1), Duration.ZERO), 20, CLOCK);
+  public final Heard heard = new Heard();
+  private final Path fileFolder = fileFolder();
+  public final FolderVault vault = vault(fileFolder);
+  private final UploadParts parts = parts(vault);
+  private final Previews previews = new Previews(List.of("heif-dec", "heif-convert"));
+  private final Samples samples =
+      new Samples(
+          new ProcessSample.Identity("test", "here", List.of("api"), "test", CLOCK.instant()),
+          List::of,
+          () -> Upkeep.NONE,
+          metrics,
+          new MemorySampleBoard(),
+          CLOCK);
+  public final ApiClient client;
+
+  private static final class Shared {
+    static final ApiFixture FIXTURE = new ApiFixture();
+  }
+
+  /**
+   * Returns the fixture of this JVM, with the default server settings. Call it from a field
+   * initializer, so that no test sees the settings of an earlier one.
+   */
+  public static ApiFixture shared() {
+    TestPostgres.resetSettings(Shared.FIXTURE.database);
+    return Shared.FIXTURE;
+  }
+
+  private final Finder finder = finder();
+
+  private ApiFixture() {
+    AuthConfig config =
+        new AuthConfig(
+            Path.of("unused"),
+            Duration.ofHours(1),
+            Duration.ofDays(30),
+            Optional.of(CONFIGURED_KEY),
+            List.of(),
+            HARDLY_LIMITED,
+            HARDLY_LIMITED);
+    AuthStores stores =
+        new AuthStores(
+            users,
+            tokenStore,
+            new ResetStore(database),
+            new SecondStepStore(database),
+            new CredentialStore(database));
+    credentials = new CredentialRegistry(stores, tokens, config.accessTtl(), ids, CLOCK);
+    secondSteps =
+        new SecondSteps(
+            stores,
+            tokens,
+            config,
+            ids,
+            () -> Objects.requireNonNullElseGet(twoFactorTime, CLOCK::instant));
+    identities = new Identities(new IdentityStore(database), stores, tokens, config, ids, CLOCK);
+    accounts = new Accounts(stores, tokens, TestPasswords.fastHasher(), config, ids, CLOCK);
+    delivery.open(heard);
+    Worker worker =
+        new Worker(
+            ingest,
+            messages,
+            delivery,
+            new OnlyWorker(),
+            new WorkerConfig(500, 32, Duration.ofSeconds(1)),
+            metrics);
+    worker.start();
+    samples.start();
+    revocations.start(tokenStore, users);
+    Runtime.getRuntime().addShutdownHook(new Thread(worker::close));
+    Runtime.getRuntime().addShutdownHook(new Thread(previews::close));
+    client = serveWith(_ -> {});
+    admin = firstUser();
+  }
+
+  private Person firstUser() {
+    SignUp signUp = accounts.register("root", "Root", "only root has this", Origin.HERE);
+    if (!(signUp instanceof SignUp.Granted(Grant grant, _))) {
+      throw new AssertionError(signUp);
+    }
+    return new Person(client, grant.user().userId(), "root", grant.accessToken());
+  }
+
+  public static ApiSettings settings(Rate login, Rate rooms, Rate messages, int maxRequests) {
+    return new ApiSettings(
+        maxRequests,
+        "127.0.0.1"::equals,
+        new Origins(List.of("https://shop.example")),
+        Optional.empty(),
+        "",
+        TIMEOUT,
+        Duration.ofHours(1),
+        login,
+        rooms,
+        messages,
+        4 * 1024,
+        new PushOffer(EnumSet.of(PushKind.WEBPUSH, PushKind.FCM, PushKind.LOG), "BKey"));
+  }
+
+  /** The parts in which servers differ. Each field starts with the value of the shared server. */
+  public final class Options {
+    ApiSettings settings = settings(HARDLY_LIMITED, HARDLY_LIMITED, HARDLY_LIMITED, 256);
+    IngestLog log = ingest;
+    Duration maxQueueDelay = TIMEOUT;
+    TeamChoices fixed = TeamChoices.NONE;
+    List<ProviderConfig> providers = List.of();
+    FileVault vault = ApiFixture.this.vault;
+    public Programs programs = ApiFixture.this.programs;
+    public Executor handlerThreads = virtualThreads;
+    LongSupplier rateLimitNanos = System::nanoTime;
+    public Duration linger = TIMEOUT;
+  }
+
+  /** Serves the same system with changed options, on a port of its own. */
+  public ApiClient serveWith(Consumer<Options> change) {
+    Options options = new Options();
+    change.accept(options);
+    return serve(api(options));
+  }
+
+  /** The same system with other settings, on a port of its own. */
+  public ApiClient serve(ApiSettings settings) {
+    return serve(settings, ingest);
+  }
+
+  /** The same with another ingest log. */
+  public ApiClient serve(ApiSettings settings, IngestLog log) {
+    return serve(settings, _ -> log, TIMEOUT);
+  }
+
+  /** The same with something in place of the ingest log, and less patience with the store. */
+  public ApiClient serve(
+      ApiSettings settings, UnaryOperator<IngestLog> front, Duration maxQueueDelay) {
+    // Rate limits do not refill while a test runs: their clock advances a microsecond per reading.
+    AtomicLong nanos = new AtomicLong();
+    return serveWith(
+        options -> {
+          options.settings = settings;
+          options.log = front.apply(ingest);
+          options.maxQueueDelay = maxQueueDelay;
+          options.rateLimitNanos = () -> nanos.addAndGet(1_000);
+        });
+  }
+
+  /** The same where files say what holds for everybody, and where people can sign in besides. */
+  public ApiClient serve(TeamChoices fixed, ProviderConfig... providers) {
+    return serveWith(
+        options -> {
+          options.fixed = fixed;
+          options.providers = List.of(providers);
+        });
+  }
+
+  /** The same with files elsewhere. */
+  public ApiClient serve(FileVault elsewhere) {
+    return serveWith(options -> options.vault = elsewhere);
+  }
+
+  /** Stops the clock of two-factor authentication at the given time; null lets it run again. */
+  public void setTwoFactorTime(@Nullable Instant time) {
+    twoFactorTime = time;
+  }
+
+  private TeamRules rules(TeamChoices fixed) {
+    return new TeamRules(new SettingsStore(database), fixed, CLOCK);
+  }
+
+  private ApiClient serve(Api api) {
+    try {
+      int port =
+          vertx
+              .createHttpServer(
+                  new HttpServerOptions()
+                      .setHost("127.0.0.1")
+                      .setPort(0)
+                      .setHttp2ClearTextEnabled(false)
+                      .setMaxHeaderSize(16 * 1024))
+              .requestHandler(api.router(vertx))
+              .listen()
+              .toCompletionStage()
+              .toCompletableFuture()
+              .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+              .actualPort();
+      return new ApiClient(URI.create("http://127.0.0.1:" + port), description);
+    } catch (Exception e) {
+      throw new AssertionError("the API cannot be served", e);
+    }
+  }
+
+  private Api api(Options options) {
+    TeamRules rules = rules(options.fixed);
+    return new Api(
+        new ApiPorts(
+            users,
+            new ProfileStore(database),
+            rooms,
+            new RoomCareStore(database),
+            messages,
+            new PostgresChangeStore(database),
+            new CursorStore(database),
+            new SavedStore(database),
+            new MentionStore(database),
+            new MemberStateStore(database),
+            new ThreadStore(database),
+            new DeviceStore(database),
+            new PostgresRetentionStore(database),
+            new HoldStore(database),
+            new ArchiveStore(database),
+            new EmojiStore(database),
+            new ExternalIdStore(database),
+            new Intake(
+                options.log,
+                new StoredDelay(
+                    options.log.partitions(), options.maxQueueDelay, messages, System::nanoTime),
+                messages,
+                CLOCK,
+                metrics.traces()),
+            delivery,
+            presence,
+            live,
+            new MemoryRateLimiter(options.rateLimitNanos),
+            Optional.of(finder),
+            files(rules, options.vault),
+            new NoMoves(),
+            new PeoplePorts(
+                rules,
+                new Invitations(new InviteStore(database), ids, CLOCK),
+                new People(new PeopleStore(database), revocations, CLOCK),
+                new ResetCodes(new ResetStore(database), CLOCK),
+                new Webhooks(new WebhookStore(database), ids, CLOCK),
+                bots,
+                options.programs,
+                new Assistants(new AssistantStore(database), revocations, ids, CLOCK),
+                new ListenerStore(database),
+                new AuditStore(database),
+                Optional.of(new LetterStore(database)))),
+        new ApiAuth(
+            accounts,
+            credentials,
+            tokens,
+            apiKeys,
+            secondSteps,
+            identities,
+            new OpenIdProviders(options.providers, tokens.tickets(tokenStore), CLOCK),
+            new Passkeys(new PasskeyStore(database), tokens.tickets(tokenStore), ids, CLOCK)),
+        options.settings,
+        new Facts(samples),
+        options.handlerThreads,
+        ids,
+        CLOCK,
+        options.linger);
+  }
+
+  private Finder finder() {
+    try {
+      SearchStore store = new PostgresSearchStore(database);
+      Indexes indexes = Indexes.open(new LuceneShelf(folder("kodama-search")), store, metrics);
+      return new Finder(store, indexes::answering);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Path folder(String name) throws IOException {
+    Path folder = Files.createTempDirectory(name);
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> remove(folder)));
+    return folder;
+  }
+
+  private static Path fileFolder() {
+    try {
+      return folder("kodama-files");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static FolderVault vault(Path folder) {
+    try {
+      return new FolderVault(folder);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static UploadParts parts(FolderVault vault) {
+    try {
+      return vault.parts();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void remove(Path folder) {
+    try (Stream<Path> all = Files.walk(folder)) {
+      all.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private FilePorts files(TeamRules rules, FileVault place) {
+    FileStore store = new FileStore(database);
+    FileLinks links = new FileLinks(FileLinks.newKey(), CLOCK);
+    FileFigureStore figures = new FileFigureStore(database);
+    Quotas quotas = new Quotas(figures, rules::now, CLOCK);
+    Receiver receiver = new Receiver(place, store, quotas, previews, ids, CLOCK);
+    Uploads uploads =
+        new Uploads(place, parts, new UploadStore(database), store, receiver, ids, CLOCK);
+    return new FilePorts(
+        store, figures, links, Optional.of(new FilePorts.Kept(place, receiver, uploads)));
+  }
+
+  /** How many files somebody has here. */
+  public long filesSentBy(Person person) {
+    return new FileFigureStore(database).ofPerson(person.userId()).files();
+  }
+
+  /** Every call that the API has. */
+  List<Endpoint> endpoints() {
+    return api(new Options()).endpoints();
+  }
+
+  /** Sends the letters that wait; the caller closes it. */
+  public Mailer mailer(Carrier carrier, InstantSource clock) {
+    Mailer mailer =
+        new Mailer(
+            new Mailer.Desk(
+                new LetterStore(database),
+                new ResetCodes(new ResetStore(database), CLOCK),
+                new Invitations(new InviteStore(database), ids, CLOCK),
+                rules(TeamChoices.NONE)),
+            carrier,
+            "https://chat.example",
+            clock,
+            metrics);
+    mailer.start();
+    return mailer;
+  }
+
+  private record Facts(Samples samples) implements ServerFacts {
+    @Override
+    public String service() {
+      return "kodama";
+    }
+
+    @Override
+    public String version() {
+      return "test";
+    }
+
+    @Override
+    public long connections() {
+      return 0;
+    }
+
+    @Override
+    public void historyRead(Duration took) {}
+  }
+
+  public ApiDescription description() {
+    return description;
+  }
+
+  /** The server's administrator. */
+  public Person admin() {
+    return admin;
+  }
+
+  public Person person() {
+    return people(1).getFirst();
+  }
+
+  /** New users who cannot sign in with a password, which is what makes them cheap. */
+  public List<Person> people(int count) {
+    List<User> made =
+        users.createAll(
+            IntStream.range(0, count)
+                .mapToObj(i -> newName())
+                .map(name -> new NewUser(new UserId(ids.getAsLong()), name, name, null, now()))
+                .toList());
+    Issue issue =
+        credentials.issue(
+            made.stream().map(User::userId).toList(), Duration.ofMinutes(30), Actor.OPERATOR);
+    if (!(issue instanceof Issue.Issued(List<CredentialRegistry.Token> issued))) {
+      throw new AssertionError(issue);
+    }
+    return IntStream.range(0, count)
+        .mapToObj(
+            i ->
+                new Person(
+                    client,
+                    made.get(i).userId(),
+                    made.get(i).username(),
+                    issued.get(i).accessToken()))
+        .toList();
+  }
+
+  /** A user who can sign in with {@link #PASSWORD}, and has done so. */
+  public Person registered() {
+    String name = newName();
+    if (accounts.register(name, name, PASSWORD, Origin.HERE)
+        instanceof SignUp.Granted(Grant grant, _)) {
+      return new Person(client, grant.user().userId(), name, grant.accessToken());
+    }
+    throw new AssertionError(name);
+  }
+
+  /** Tokens of a server with other keys. */
+  public AccessTokens foreignTokens() {
+    return new AccessTokens(SigningKeys.ephemeral(), revocations, CLOCK);
+  }
+
+  /** A token that was good until its user signed out. */
+  String revokedToken() {
+    Person person = registered();
+    assertThat(person.delete("/auth/sign-ins").status()).isEqualTo(204);
+    assertThat(person.get("/users/me").status()).isEqualTo(200);
+    credentials.revokeAll(person.userId(), Credential.NONE, Actor.OPERATOR);
+    revocations.refresh();
+    assertThat(person.get("/users/me").status()).isEqualTo(401);
+    return person.token();
+  }
+
+  /** An API key that was good until it was revoked. */
+  String revokedApiKey() {
+    String name = "revoked-" + newName();
+    if (!(apiKeys.create(name) instanceof ApiKeys.Creation.Created(String key))) {
+      throw new AssertionError(name);
+    }
+    apiKeys.revoke(name);
+    return key;
+  }
+
+  /** A user name that nobody has. */
+  public String newName() {
+    return "user" + names.incrementAndGet();
+  }
+
+  /** A group that the first owns. */
+  public RoomId group(Person owner, Person... others) {
+    return room(RoomType.GROUP, "group", owner, others);
+  }
+
+  /** A channel that the first owns. */
+  public RoomId channel(String name, Person owner, Person... others) {
+    return room(RoomType.CHANNEL, name, owner, others);
+  }
+
+  private RoomId room(RoomType type, String name, Person owner, Person... others) {
+    RoomId id = new RoomId(ids.getAsLong());
+    List<UserId> members = Arrays.stream(others).map(Person::userId).toList();
+    rooms.create(new NewRoom(id, type, name, owner.userId(), members, CLOCK.instant()));
+    return id;
+  }
+
+  public RoomId direct(Person one, Person other) {
+    RoomId id = new RoomId(ids.getAsLong());
+    rooms.direct(id, one.userId(), other.userId(), CLOCK.instant());
+    return id;
+  }
+
+  /** Has somebody say so many things, one after the other: {@code m1}, {@code m2} … */
+  public static void say(Person sender, RoomId room, int count) {
+    for (int i = 1; i <= count; i++) {
+      Reply reply = sender.post("/rooms/" + room + "/messages", message("m" + i));
+      if (reply.status() != 202) {
+        throw new AssertionError(reply.toString());
+      }
+    }
+  }
+
+  /** A message that was never sent before. */
+  public static Map<String, Object> message(String content) {
+    return Map.of("client_id", UUID.randomUUID().toString(), "content", content);
+  }
+
+  public static Instant now() {
+    return CLOCK.instant();
+  }
+
+  /** A new API key with these rights. */
+  public String apiKey(String name, Right... rights) {
+    if (apiKeys.create(name, Set.of(rights)) instanceof ApiKeys.Creation.Created(String key)) {
+      return key;
+    }
+    throw new AssertionError(name);
+  }
+
+  /** A new bot with these rights. */
+  public Person newBot(String... rights) {
+    String name = newName();
+    Reply bot =
+        admin.post(
+            "/admin/bots",
+            Map.of("username", name, "display_name", name, "rights", List.of(rights)));
+    UserId id = UserId.parse(bot.text("user_id")).orElseThrow();
+    return new Person(client, id, name, bot.text("token"));
+  }
+
+  /** The same user with a token of 30 days that an administrator or an API key requested. */
+  public Person withTokenFrom(String issuer, Person user) {
+    Map<String, Object> body = Map.of("user_ids", List.of(user.id()), "expires_in", 30 * 86_400);
+    Reply reply = client.call(issuer, "POST", "/admin/tokens", body);
+    assertThat(reply.status()).as(reply.body()).isEqualTo(200);
+    String token = reply.each("tokens", "access_token").getFirst();
+    return new Person(client, user.userId(), user.username(), token);
+  }
+
+  /** Changes one field of an account as the administrator. */
+  public void change(Person user, String field, Object value) {
+    Reply reply = admin.patch("/admin/users/" + user.id(), Map.of(field, value));
+    assertThat(reply.status()).as(reply.body()).isEqualTo(200);
+  }
+}

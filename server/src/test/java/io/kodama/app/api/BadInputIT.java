@@ -1,0 +1,331 @@
+package io.kodama.app.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.app.api.ApiDescription.Operation;
+import io.kodama.core.rest.Api;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.RawRequest;
+import io.kodama.feature.attachments.FilesIT;
+import io.kodama.feature.attachments.UploadsIT;
+import io.kodama.feature.integrations.incoming.WebhooksIT;
+import io.kodama.feature.mcp.AssistantsIT;
+import io.kodama.feature.users.PictureRoutes;
+import io.kodama.model.RoomId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** What nobody should send. Nothing of it is a fault of the server, hence never 500. */
+class BadInputIT {
+
+  private final ApiFixture api = ApiFixture.shared();
+  private final Person ann = api.person();
+  private final RoomId room = api.group(ann);
+
+  private Reply call(Operation operation, Object body) {
+    String path =
+        operation
+            .path()
+            .replace("{room_id}", room.toString())
+            .replace("{user_id}", ann.id())
+            .replace("{device_id}", "phone")
+            .replace("{provider_id}", "none")
+            .replace("{identity_id}", "1")
+            .replace("{passkey_id}", "1")
+            .replace("{seq}", "1")
+            .replace("{reaction}", "x")
+            .replace("{message_id}", "1")
+            .replace("{file_id}", "1")
+            .replace("{name}", "hanami")
+            .replace("{invite}", "none")
+            .replaceAll("\\{[a-z_]+\\}", "1");
+    String token = operation.path().contains("/admin/") ? api.admin().token() : ann.token();
+    return api.client.exchange(operation.method(), path, body, ApiClient.authorization(token));
+  }
+
+  private List<Operation> operationsThatMayAnswer(int status) {
+    return api.description().operations().stream()
+        .filter(o -> api.description().statuses(o).contains(Integer.toString(status)))
+        .filter(o -> !takesAnything(o))
+        .toList();
+  }
+
+  private List<Operation> operationsWithBody() {
+    return api.description().operations().stream()
+        .filter(api.description()::takesBody)
+        .filter(o -> !takesAnything(o))
+        .toList();
+  }
+
+  /**
+   * A file may be whatever it is, and so may what should be a picture; see {@link FilesIT} and
+   * {@link UploadsIT}. Programs and assistants are asked for their own secret first: {@link
+   * WebhooksIT} and {@link AssistantsIT}.
+   */
+  private boolean takesAnything(Operation operation) {
+    return operation.name().endsWith("POST " + Api.BASE + "/rooms/{room_id}/files")
+        || operation.name().endsWith("PUT " + Api.BASE + "/emoji/{name}")
+        || operation.name().endsWith("POST " + Api.BASE + "/admin/imports")
+        || operation.name().endsWith("POST " + Api.BASE + "/mcp")
+        || operation.name().endsWith("POST " + Api.BASE + "/webhooks/{secret}")
+        || (operation.path().contains("/uploads") && api.description().takesBody(operation));
+  }
+
+  @Test
+  void shouldRefuseABodyThatIsNoJsonObject() {
+    List<Object> bodies =
+        List.of(
+            "",
+            " ",
+            "{",
+            "}",
+            "nonsense",
+            "null",
+            "[]",
+            "1",
+            "\"text\"",
+            "true",
+            "{} {}",
+            "{'a':1}",
+            "{\"a\":1,}",
+            "{\"a\":NaN}",
+            "[".repeat(2000),
+            "{\"a\":".repeat(2000),
+            "{\"a\":" + "9".repeat(2000) + "}",
+            "\u0000",
+            new byte[] {'{', '"', (byte) 0xC3, '"', ':', '1', '}'},
+            new byte[] {(byte) 0xFF, (byte) 0xFE, 0, 0});
+
+    List<Operation> operations = operationsWithBody();
+    assertThat(operations).hasSizeGreaterThan(12);
+    for (Operation operation : operations) {
+      for (Object body : bodies) {
+        Reply reply = call(operation, body);
+        assertThat(reply.status()).as(operation.name() + " " + body).isEqualTo(422);
+      }
+    }
+  }
+
+  @Test
+  void shouldRefuseABodyThatIsTooLarge() {
+    for (Operation operation : operationsThatMayAnswer(413)) {
+      boolean administration = operation.path().contains("/admin/");
+      int most =
+          administration
+              ? Endpoint.ADMIN_BODY
+              : operation.path().endsWith("/picture")
+                  ? PictureRoutes.MAX_BODY
+                  : Endpoint.ORDINARY_BODY;
+
+      Reply fits = call(operation, "{\"x\":\"" + "x".repeat(most - 8) + "\"}");
+      Reply tooLarge = call(operation, " ".repeat(most + 1));
+
+      assertThat(fits.status()).as(operation.name()).isNotEqualTo(413);
+      assertThat(tooLarge.status()).as(operation.name()).isEqualTo(413);
+    }
+  }
+
+  /** Bodies in which every text can be exchanged for another. */
+  private Map<String, Map<String, Object>> bodies() {
+    String name = api.newName();
+    Map<String, Map<String, Object>> bodies = new LinkedHashMap<>();
+    bodies.put(
+        "POST /auth/register",
+        Map.of("username", name, "password", "a password", "display_name", "x", "device_id", "x"));
+    bodies.put("POST /auth/login", Map.of("username", name, "password", "x", "device_id", "x"));
+    bodies.put("POST /auth/refresh", Map.of("refresh_token", "x"));
+    bodies.put("POST /auth/logout", Map.of("refresh_token", "x"));
+    bodies.put("PATCH /users/me", Map.of("display_name", "x"));
+    bodies.put(
+        "POST /rooms", Map.of("room_type", "group", "name", "x", "member_ids", List.of(ann.id())));
+    bodies.put("PATCH /rooms/" + room, Map.of("name", "x"));
+    bodies.put("PUT /rooms/" + room + "/members/" + ann.id(), Map.of("role", "member"));
+    bodies.put(
+        "POST /rooms/" + room + "/messages",
+        Map.of("client_id", UUID.randomUUID().toString(), "content", "x", "message_type", "text"));
+    bodies.put("PUT /sync", Map.of("device_id", "x", "cursors", Map.of()));
+    return bodies;
+  }
+
+  private Reply send(String call, Object body) {
+    String[] parts = call.split(" ", 2);
+    return ann.client().call(ann.token(), parts[0], parts[1], body);
+  }
+
+  @Test
+  void shouldRefuseTextThatCannotBeStoredInEveryField() {
+    int refused = 0;
+    for (Map.Entry<String, Map<String, Object>> call : bodies().entrySet()) {
+      for (String field : call.getValue().keySet()) {
+        for (String bad : List.of("\\u0000", "\\ud800", "\\udc00x", "x\\ud83c", "\\udf38\\ud83c")) {
+          String body = json(call.getValue(), field).replace("MARK", bad);
+          Reply reply = send(call.getKey(), body);
+          assertThat(reply.status()).as(call.getKey() + " " + body).isEqualTo(422);
+          refused++;
+        }
+      }
+    }
+    assertThat(refused).isGreaterThan(80);
+    assertThat(ann.get("/rooms/" + room + "/messages").each("messages", "seq")).isEmpty();
+  }
+
+  private static String json(Map<String, Object> body, String marked) {
+    Map<String, Object> copy = new LinkedHashMap<>(body);
+    copy.compute(
+        marked,
+        (field, value) ->
+            switch (value) {
+              case List<?> list -> List.of("MARK");
+              case Map<?, ?> map -> Map.of("MARK", 1);
+              case null, default -> "MARK";
+            });
+    try {
+      return new ObjectMapper().writeValueAsString(copy);
+    } catch (JsonProcessingException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @Test
+  void shouldConvertNothingFromOneTypeIntoAnother() {
+    for (Map.Entry<String, Map<String, Object>> call : bodies().entrySet()) {
+      for (String field : call.getValue().keySet()) {
+        for (Object other : List.of(1, 1.5, true, List.of(1), Map.of("a", "b"))) {
+          Map<String, Object> body = new LinkedHashMap<>(call.getValue());
+          body.put(field, other);
+          Reply reply = send(call.getKey(), body);
+          assertThat(reply.status()).as(call.getKey() + " " + body).isEqualTo(422);
+          assertThat(reply.text("detail")).contains(field);
+        }
+      }
+    }
+  }
+
+  @Test
+  void shouldIgnoreFieldsThatItDoesNotKnow() {
+    String deep = "{\"a\":[".repeat(20) + "]}".repeat(20);
+
+    Reply reply = ann.patch("/users/me", "{\"future\":" + deep + ",\"display_name\":\"Ann\"}");
+
+    assertThat(reply.text("display_name")).isEqualTo("Ann");
+    assertThat(reply.headers().firstValue("Cache-Control")).contains("no-store");
+  }
+
+  @Test
+  void shouldNotKnowRoomsUnderIdsThatNoRoomCanHave() {
+    for (String id :
+        List.of(
+            "1",
+            "0",
+            "-1",
+            "+" + room,
+            "0" + room,
+            room + ".0",
+            "9223372036854775807",
+            "9223372036854775808",
+            "99999999999999999999999999",
+            "x",
+            "%20" + room,
+            "%00",
+            "%F0%9F%8C%B8",
+            "..%2F" + room,
+            room + "%2F..%2F" + room,
+            "%252e",
+            ";" + room)) {
+      assertThat(ann.get("/rooms/" + id).status()).as(id).isEqualTo(404);
+      assertThat(ann.get("/rooms/" + id + "/messages").status()).as(id).isEqualTo(404);
+      assertThat(ann.get("/users/" + id).status()).as(id).isEqualTo(404);
+    }
+  }
+
+  @Test
+  void shouldKeepToItsPaths() {
+    for (String target :
+        List.of(
+            "/api/v1",
+            "/api/v1/",
+            "/api/v1/nothing",
+            "/api/v2/users/me",
+            "/api/v1/rooms/" + room + "/nothing",
+            "/api/v1/users/..%2f..%2fadmin/users",
+            "/api/v1/%2e%2e/%2e%2e/etc/passwd",
+            "/..%2f..%2fopenapi.yaml",
+            "/admin/users")) {
+      Reply reply = api.client.exchange("GET", target, null, ApiClient.authorization(ann.token()));
+      assertThat(reply.status()).as(target).isEqualTo(404);
+    }
+  }
+
+  @Test
+  void shouldSayWhichMethodsAPathTakes() {
+    Map<String, String> allowed =
+        Map.of(
+            "/api/v1/users/me",
+            "GET, HEAD, PATCH",
+            "/api/v1/rooms",
+            "POST, GET, HEAD",
+            "/api/v1/rooms/" + room,
+            "GET, HEAD, PATCH, DELETE",
+            "/api/v1/sync",
+            "GET, HEAD, PUT",
+            "/api/v1/auth/login",
+            "POST",
+            "/openapi.yaml",
+            "GET, HEAD");
+    allowed.forEach(
+        (target, methods) -> {
+          for (String method : List.of("TRACE", "BREW")) {
+            Reply reply = api.client.exchange(method, target, null, Map.of());
+            assertThat(reply.status()).as(method + " " + target).isEqualTo(405);
+            assertThat(reply.headers().firstValue("Allow")).contains(methods);
+          }
+          Reply asked = raw("OPTIONS " + target + " HTTP/1.1");
+          assertThat(asked.status()).as(target).isEqualTo(204);
+          assertThat(asked.headers().firstValue("Allow")).contains(methods);
+        });
+  }
+
+  @Test
+  void shouldAnswerHeadAsGetWithoutABody() {
+    String auth = " HTTP/1.1\r\nAuthorization: Bearer " + ann.token();
+    for (String target : List.of("/api/v1/users/me", "/api/v1/rooms/" + room, "/openapi.yaml")) {
+      Reply got = raw("GET " + target + auth);
+      Reply head = raw("HEAD " + target + auth);
+      assertThat(head.status()).as(target).isEqualTo(200);
+      assertThat(head.body()).as(target).isEmpty();
+      assertThat(head.headers().firstValue("Content-Type"))
+          .isEqualTo(got.headers().firstValue("Content-Type"));
+    }
+    assertThat(raw("HEAD /api/v1/users/me HTTP/1.1").status()).isEqualTo(401);
+  }
+
+  @Test
+  void shouldRefuseAQueryThatIsNone() {
+    for (String query :
+        List.of("query=%00", "query=%ED%A0%80x%00", "query=" + "x".repeat(257), "query=%zz")) {
+      Reply reply =
+          raw("GET /api/v1/users?" + query + " HTTP/1.1\r\nAuthorization: Bearer " + ann.token());
+      assertThat(reply.status()).as(query).isEqualTo(422);
+    }
+  }
+
+  private Reply raw(String head) {
+    return RawRequest.to(api.client.base(), head + "\r\nHost: kodama\r\nConnection: close\r\n\r\n")
+        .reply();
+  }
+
+  @Test
+  void shouldAnswerAMalformedPathAsAbsent() {
+    String auth = " HTTP/1.1\r\nAuthorization: Bearer " + ann.token();
+    for (String path : List.of("/api/v1/rooms/%zz", "/api/v1/rooms/%", "/%c3%28", "//", "/a//b")) {
+      Reply reply = raw("GET " + path + auth);
+      assertThat(reply.status()).as(path).isIn(404, 422);
+      assertThat(reply.headers().firstValue("Content-Type")).contains("application/problem+json");
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package io.kodama.app.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.app.api.ApiDescription.Operation;
+import io.kodama.core.rest.Api;
+import io.kodama.core.rest.Endpoint;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/**
+ * That the server has the calls that are described, and no other. That its answers are as described
+ * is checked in every test of the API, by {@link ApiClient}.
+ */
+class OpenApiIT {
+
+  /** What other parts of a process answer, on the same port. */
+  private static final List<String> OF_OTHERS =
+      List.of("GET /health/live", "GET /health/ready", "GET /metrics", "GET /");
+
+  private final ApiFixture api = ApiFixture.shared();
+
+  @Test
+  void shouldDescribeEveryCallAndNoOther() {
+    List<String> served = api.endpoints().stream().map(OpenApiIT::described).toList();
+    List<String> described =
+        api.description().operations().stream()
+            .map(Operation::name)
+            .filter(name -> !OF_OTHERS.contains(name) && !name.equals("GET /openapi.yaml"))
+            .toList();
+
+    assertThat(described).containsExactlyInAnyOrderElementsOf(served);
+    assertThat(api.description().operations().stream().map(Operation::name)).containsAll(OF_OTHERS);
+  }
+
+  private static String described(Endpoint endpoint) {
+    return endpoint.method() + " " + Api.BASE + endpoint.path().replaceAll(":([a-z_]+)", "{$1}");
+  }
+
+  @Test
+  void shouldDescribeWhoMayMakeEachCall() {
+    for (Endpoint endpoint : api.endpoints()) {
+      Operation operation =
+          api.description().operations().stream()
+              .filter(o -> o.name().equals(described(endpoint)))
+              .findFirst()
+              .orElseThrow();
+      List<String> expected =
+          switch (endpoint.permission().callers()) {
+            case ANYONE -> List.<String>of();
+            case USERS, USERS_AND_BOTS -> List.of("access_token");
+            case ADMINISTRATORS -> List.of("access_token", "api_key");
+          };
+      assertThat(api.description().schemes(operation))
+          .as(operation.name())
+          .containsExactlyElementsOf(expected);
+      assertThat(api.description().permission(operation))
+          .as("x-permission of " + operation.name())
+          .isEqualTo(endpoint.permission().name().toLowerCase(Locale.ROOT));
+      assertThat(api.description().statuses(operation)).contains("422", "500", "503");
+      assertThat(api.description().statuses(operation).contains("413"))
+          .as(operation.name())
+          .isEqualTo(List.of("POST", "PUT", "PATCH").contains(endpoint.method()));
+    }
+  }
+
+  @Test
+  void shouldServeItsDescription() throws IOException {
+    Reply reply = api.client.exchange("GET", "/openapi.yaml", null, Map.of());
+
+    assertThat(reply.body()).isEqualTo(Files.readString(Path.of("..", "docs", "openapi.yaml")));
+  }
+}

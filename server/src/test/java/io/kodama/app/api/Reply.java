@@ -1,0 +1,35 @@
+package io.kodama.app.api;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.net.http.HttpHeaders;
+import java.util.List;
+
+/** What the server answered. */
+public record Reply(int status, HttpHeaders headers, String body) {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  public JsonNode json() {
+    try {
+      return JSON.readTree(body);
+    } catch (JsonProcessingException e) {
+      throw new AssertionError("not JSON: " + body, e);
+    }
+  }
+
+  /** A field of the answer as text. */
+  public String text(String field) {
+    return json().required(field).asText();
+  }
+
+  public String code() {
+    return text("code");
+  }
+
+  /** One field of each item of a list in the answer. */
+  public List<String> each(String list, String field) {
+    return json().required(list).findValuesAsText(field);
+  }
+}

@@ -1,0 +1,181 @@
+package io.kodama.app.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kodama.app.Server;
+import io.kodama.app.TestServers;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.runtime.BackgroundJob;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("system")
+class NightlyBackupsIT {
+
+  private static final ZoneId TOKYO = ZoneId.of("Asia/Tokyo");
+
+  /** In Tokyo, four in the morning. */
+  private static final Instant MONDAY = Instant.parse("2026-05-03T19:00:00Z");
+
+  @TempDir private static Path data;
+  private static Server server;
+
+  @TempDir private Path folder;
+
+  private Instant now = MONDAY;
+
+  @BeforeAll
+  static void startServer() throws Exception {
+    server = TestServers.start(data);
+    TestServers.api(server).register("ann", "staple in the rain", null);
+  }
+
+  @AfterAll
+  static void stopServer() {
+    server.close();
+  }
+
+  /** A disk that is gone when the backup is to move there. */
+  private record AwayPlace(FolderPlace place) implements BackupPlace {
+
+    @Override
+    public Path draft(String name) throws IOException {
+      return place.draft(name);
+    }
+
+    @Override
+    public void keep(Path draft, String name) throws IOException {
+      throw new IOException("the disk is gone");
+    }
+
+    @Override
+    public List<Kept> all() throws IOException {
+      return place.all();
+    }
+
+    @Override
+    public void remove(String name) throws IOException {
+      place.remove(name);
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  /** Files are as old as the clock of the test says. */
+  private NightlyBackups backups(Config config, BackupPlace place) {
+    return new NightlyBackups(config, place, () -> now, TOKYO);
+  }
+
+  private List<String> kept() throws IOException {
+    try (Stream<Path> files = Files.list(folder.resolve("backups"))) {
+      return files.map(file -> file.getFileName().toString()).sorted().toList();
+    }
+  }
+
+  private void makeIfDue(NightlyBackups backups) throws IOException {
+    List<String> before = Files.exists(folder.resolve("backups")) ? kept() : List.of();
+    backups.makeIfDue();
+    for (String name : kept()) {
+      if (!before.contains(name)) {
+        Files.setLastModifiedTime(folder.resolve("backups").resolve(name), FileTime.from(now));
+      }
+    }
+  }
+
+  @Test
+  void shouldKeepOneADayForAsLongAsWantedThatWasBroughtBackAsATrial() throws Exception {
+
+    Config config =
+        TestServers.config(
+            data,
+            Map.of(
+                "backup.at", "03:30",
+                "backup.keep", "2d",
+                "backup.dir", folder.resolve("backups").toString()));
+    try (NightlyBackups backups = backups(config, new FolderPlace(config.backup().dir()))) {
+
+      makeIfDue(backups);
+      assertThat(kept()).containsExactly("kodama-2026-05-04T04-00.tar.gz");
+      now = MONDAY.plus(Duration.ofHours(23));
+      makeIfDue(backups);
+      assertThat(kept()).as("not before half past three").hasSize(1);
+
+      for (int day = 1; day < 4; day++) {
+        now = MONDAY.plus(Duration.ofDays(day));
+        makeIfDue(backups);
+      }
+      Files.writeString(folder.resolve("backups/notes.txt"), "not ours");
+      assertThat(backups.times()).hasSize(3);
+    }
+    assertThat(kept())
+        .containsExactly(
+            "kodama-2026-05-05T04-00.tar.gz",
+            "kodama-2026-05-06T04-00.tar.gz",
+            "kodama-2026-05-07T04-00.tar.gz",
+            "notes.txt");
+    assertThat(data).isDirectoryNotContaining(path -> path.toString().contains("check"));
+    assertThat(
+            RestoreCheck.run(
+                folder.resolve("backups/kodama-2026-05-07T04-00.tar.gz"), folder.resolve("again")))
+        .isZero();
+  }
+
+  @Test
+  void shouldLeaveNothingBehindWhenThePlaceIsAway() throws Exception {
+
+    Config config = TestServers.config(data, Map.of("backup.at", "3:30"));
+    BackupPlace away = new AwayPlace(new FolderPlace(folder.resolve("backups")));
+    try (NightlyBackups backups = backups(config, away)) {
+      assertThat(server.port()).isPositive();
+      backups.makeIfDue();
+    }
+    assertThat(kept()).isEmpty();
+  }
+
+  @Test
+  void shouldCountAFailedBackup() throws IOException {
+    Config config = TestServers.config(folder, Map.of("backup.at", "3:30"));
+    BackupPlace place = new FolderPlace(Files.createFile(folder.resolve("not-a-directory")));
+    List<String> failures = new ArrayList<>();
+
+    try (NightlyBackups backups =
+        BackgroundJob.countedBy(job -> () -> failures.add(job), () -> backups(config, place))) {
+      backups.makeIfDue();
+    }
+
+    assertThat(failures).containsExactly("nightly-backups");
+  }
+
+  @Test
+  void shouldNoticeAByteThatIsNoLongerWhatItWas() throws Exception {
+
+    Path file = folder.resolve("kodama.tar.gz");
+    Backup.write(TestServers.config(data, Map.of()), file);
+    try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
+      bytes.seek(bytes.length() / 2);
+      int one = bytes.read();
+      bytes.seek(bytes.length() / 2);
+      bytes.write(one ^ 1);
+    }
+    assertThatThrownBy(() -> RestoreCheck.run(file, folder.resolve("trial")))
+        .hasMessageContaining("kodama.tar.gz");
+    assertThat(folder.resolve("trial")).doesNotExist();
+  }
+}

@@ -1,0 +1,121 @@
+package io.kodama.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.kodama.app.Server;
+import io.kodama.app.TestServers;
+import io.kodama.client.http.KodamaApi;
+import io.kodama.client.http.NewUser;
+import io.kodama.client.http.ProblemException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+@Tag("system")
+class ApiKeyCommandIT {
+
+  @TempDir private Path folder;
+
+  private record Result(int status, String out, String err) {}
+
+  @Test
+  void shouldMakeKeysWhileTheServerRunsAndWhileItDoesNot() throws Exception {
+    TestServers.installation(folder);
+    Result before = apikey("create", "made-before");
+    assertThat(before.status()).isZero();
+    assertThat(before.out()).matches("kdm_[A-Za-z0-9_-]{43}\\R");
+    try (Server server = TestServers.start(folder)) {
+      Result during = apikey("create", "made-during");
+
+      assertThat(canMakeUsers(server, before.out().strip())).isTrue();
+      assertThat(canMakeUsers(server, during.out().strip())).isTrue();
+      assertThat(canMakeUsers(server, "kdm_" + "x".repeat(43))).isFalse();
+
+      assertThat(apikey("revoke", "made-before").out()).isEqualTo("made-before is revoked\n");
+      await().until(() -> !canMakeUsers(server, before.out().strip()));
+
+      assertThat(apikey("list").out().lines())
+          .satisfiesExactly(
+              first -> assertThat(first).startsWith("made-before  made ").contains(", revoked "),
+              second ->
+                  assertThat(second).startsWith("made-during  made ").doesNotContain("revoked"));
+      assertThat(apikey("list").out()).doesNotContain("kdm_");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"create shop", "list", "revoke shop"})
+  void shouldMakeNothingWhereNoServerEverRan(String command) {
+    Path wrong = folder.resolve("wrong");
+
+    assertThat(apikeyIn(wrong, command.split(" ")))
+        .isEqualTo(
+            new Result(
+                1,
+                "",
+                "there is no Kodama data in %s; name the server's folder with --data or KODAMA_DATA_DIR\n"
+                    .formatted(wrong)));
+    assertThat(wrong).doesNotExist();
+  }
+
+  @Test
+  void shouldSayWhereTheDemoIs() throws IOException {
+    TestServers.installation(Files.createDirectory(folder.resolve("demo")));
+
+    assertThat(apikey("create", "shop").err())
+        .endsWith("KODAMA_DATA_DIR (the demo's is %s)\n".formatted(folder.resolve("demo")));
+  }
+
+  @Test
+  void shouldSayInOneSentenceWhatIsWrong() throws IOException {
+    TestServers.installation(folder);
+    apikey("create", "bench");
+    assertThat(apikey("create", "bench").err())
+        .isEqualTo("there is a key named bench already; revoke it first, or choose another name\n");
+    assertThat(apikey("create", "no spaces").err()).startsWith("'no spaces' cannot name a key");
+    assertThat(apikey("revoke", "other").err()).isEqualTo("there is no key named other in use\n");
+  }
+
+  @Test
+  void shouldShowTheUsageForAnythingElse() {
+    assertThat(apikey("create").status()).isEqualTo(2);
+    assertThat(apikey("create").err()).contains("Missing required parameter: 'NAME'");
+  }
+
+  private static boolean canMakeUsers(Server server, String key) {
+    KodamaApi backend = TestServers.api(server).as(key);
+    try {
+      return backend.admin().createUsers(List.of(new NewUser("visitor", null))).size() == 1;
+    } catch (ProblemException e) {
+      assertThat(e.status()).isEqualTo(401);
+      return false;
+    }
+  }
+
+  private Result apikey(String... arguments) {
+    return apikeyIn(folder, arguments);
+  }
+
+  private static Result apikeyIn(Path folder, String... arguments) {
+    List<String> all = new ArrayList<>(List.of("apikey"));
+    all.addAll(List.of(arguments));
+    all.add("--data=" + folder);
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    CommandLine line = Main.commandLine();
+    line.setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
+    int status = line.execute(all.toArray(String[]::new));
+    return new Result(status, out.toString(), err.toString());
+  }
+}

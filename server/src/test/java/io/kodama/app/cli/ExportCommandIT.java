@@ -1,0 +1,178 @@
+package io.kodama.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.app.Installation;
+import io.kodama.app.TestServers;
+import io.kodama.core.feature.Stores;
+import io.kodama.core.store.ChangeStore.Change;
+import io.kodama.core.store.ChangeStore.Wanted;
+import io.kodama.core.store.PageRange;
+import io.kodama.core.store.RoomHead;
+import io.kodama.feature.emoji.EmojiStore.Emoji;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.awt.image.BufferedImage;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import javax.imageio.ImageIO;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What people said, on its way to other places. */
+@Tag("system")
+class ExportCommandIT {
+
+  private static final String CHAT =
+      """
+      {"type":"channel","channel":{"team":"a","name":"plans","display_name":"計画","type":"P"}}
+      {"type":"user","user":{"username":"yuzu","email":"yuzu@team.example","nickname":"ゆず","teams":[{"name":"a","channels":[{"name":"plans"}]}]}}
+      {"type":"user","user":{"username":"maru","teams":[{"name":"a","channels":[{"name":"plans"}]}]}}
+      {"type":"post","post":{"team":"a","channel":"plans","user":"yuzu","message":"**予定** <script>alert(1)</script>","create_at":1777600000000,"edit_at":1777600001000,"is_pinned":true,"reactions":[{"user":"maru","emoji_name":"+1"}],"attachments":[{"path":"plan.txt"}],"replies":[{"user":"maru","message":"はい","create_at":1777600002000}]}}
+      {"type":"post","post":{"team":"a","channel":"plans","user":"maru","message":"","create_at":1777600003000,"attachments":[{"path":"plan.txt"}]}}
+      {"type":"emoji","emoji":{"name":"party","image":"party.png"}}
+      {"type":"direct_post","direct_post":{"channel_members":["yuzu","maru"],"user":"yuzu","message":"for two","create_at":1777600004000}}
+      """;
+
+  @TempDir private Path folder;
+  private Path here = Path.of("");
+
+  private static void run(Path data, String... arguments) {
+    StringWriter err = new StringWriter();
+    List<String> all = new ArrayList<>(Arrays.asList(arguments));
+    all.addAll(List.of("--data", data.toString()));
+    int status =
+        Main.commandLine()
+            .setOut(new PrintWriter(new StringWriter()))
+            .setErr(new PrintWriter(err))
+            .execute(all.toArray(String[]::new));
+    assertThat(status).as(err.toString()).isZero();
+  }
+
+  private Path installation(String name) throws Exception {
+    Path data = Files.createDirectory(folder.resolve(name));
+    TestServers.installation(data);
+    return data;
+  }
+
+  @BeforeEach
+  void talk() throws Exception {
+    here = installation("here");
+    Files.writeString(folder.resolve("plan.txt"), "at ten");
+    ImageIO.write(
+        new BufferedImage(8, 8, BufferedImage.TYPE_INT_ARGB),
+        "png",
+        folder.resolve("party.png").toFile());
+    run(here, "import", Files.writeString(folder.resolve("chat.jsonl"), CHAT).toString());
+  }
+
+  /** Every message with all that belongs to it, by the names of people and rooms. */
+  private static List<String> all(Path data) throws Exception {
+    try (Installation installation = Installation.open(TestServers.config(data, Map.of()))) {
+      Stores stores = installation.stores();
+      List<String> all = new ArrayList<>();
+      for (RoomId room : stores.exports().rooms(null)) {
+        for (Message message :
+            stores.messages().page(room, new PageRange.After(0), 100, RoomHead.START).messages()) {
+          all.add(
+              "%s %d %s %s %s %s %s %s %s %s"
+                  .formatted(
+                      stores.rooms().find(room).orElseThrow().name(),
+                      message.seq(),
+                      stores.users().find(message.userId()).orElseThrow().username(),
+                      message.messageType(),
+                      message.content(),
+                      message.timestamp(),
+                      message.placement(),
+                      message.revision().editedAt(),
+                      message.revision().pinnedAt() != null,
+                      message.revision().reactions().stream()
+                          .map(one -> one.reaction() + one.count())
+                          .collect(Collectors.joining())));
+        }
+      }
+      for (Emoji emoji : stores.emoji().all()) {
+        all.add(emoji.name() + " " + emoji.pictureId()); // which comes of the picture
+      }
+      return all.stream().sorted().toList();
+    }
+  }
+
+  @Test
+  void shouldBeTheSameOnAnotherServer() throws Exception {
+    Path zip = folder.resolve("kodama.zip");
+    run(here, "export", zip.toString());
+    Path there = installation("there");
+    run(there, "import", zip.toString());
+
+    assertThat(all(there)).hasSize(5).isEqualTo(all(here));
+    run(there, "import", zip.toString());
+    assertThat(all(there)).isEqualTo(all(here));
+  }
+
+  @Test
+  void shouldBeReadAsMattermostsToo() throws Exception {
+    Path zip = folder.resolve("mattermost.zip");
+    run(here, "export", zip.toString(), "--format", "mattermost", "--person", "yuzu");
+    Path there = installation("there");
+    run(there, "import", zip.toString());
+
+    assertThat(all(there)).isEqualTo(all(here));
+  }
+
+  @Test
+  void shouldKeepTheAnswersToWhatWasDeleted() throws Exception {
+    try (Installation installation = Installation.open(TestServers.config(here, Map.of()))) {
+      Stores stores = installation.stores();
+      UserId writer = stores.users().credentials("yuzu").orElseThrow().user().userId();
+      RoomId room = stores.exports().called("計画").getFirst();
+      Wanted deletion =
+          new Wanted(room, 1, writer, new Change.Delete(), false, Instant.EPOCH, Instant.now());
+      stores.changes().apply(List.of(deletion));
+    }
+    Path zip = folder.resolve("mattermost.zip");
+    run(here, "export", zip.toString(), "--format", "mattermost");
+    Path there = installation("there");
+    run(there, "import", zip.toString());
+
+    assertThat(all(there)).anyMatch(message -> message.contains(" maru text はい "));
+  }
+
+  @Test
+  void shouldBeReadWithoutAServer() throws Exception {
+    Path zip = folder.resolve("pages.zip");
+    run(here, "export", zip.toString(), "--format", "html", "--room", "計画");
+
+    try (ZipFile pages = ZipFile.builder().setPath(zip).get()) {
+      assertThat(text(pages, "index.html")).contains("<bdi>計画</bdi>").doesNotContain("yuzu");
+      String room =
+          Collections.list(pages.getEntries()).stream()
+              .map(entry -> entry.getName())
+              .filter(name -> name.startsWith("rooms/"))
+              .findFirst()
+              .orElseThrow();
+      assertThat(text(pages, room))
+          .contains("<strong>予定</strong> &lt;script&gt;", "はい", "👍 1", "/plan.txt\">")
+          .doesNotContain("<script>");
+    }
+  }
+
+  private static String text(ZipFile zip, String name) throws Exception {
+    return new String(
+        zip.getInputStream(zip.getEntry(name)).readAllBytes(), StandardCharsets.UTF_8);
+  }
+}

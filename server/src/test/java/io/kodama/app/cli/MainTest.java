@@ -1,0 +1,131 @@
+package io.kodama.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.platform.config.Settings;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+class MainTest {
+
+  private final StringWriter out = new StringWriter();
+  private final StringWriter err = new StringWriter();
+
+  @Test
+  void shouldTakeEverySettingAsAFlagButNameOnlyTheUsualOnes() {
+    CommandLine run = Objects.requireNonNull(Main.commandLine().getSubcommands().get("run"));
+
+    assertThat(Settings.all())
+        .allSatisfy(s -> assertThat(run.getCommandSpec().findOption("--" + s.key())).isNotNull());
+    assertThat(run.getUsageMessage())
+        .contains("--port", "--data", "--demo", "docs/configuration.md")
+        .doesNotContain("--db.url");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "run --no-such", "apikey", "check-config"})
+  void shouldShowTheUsageWhenTheCommandLineIsWrong(String line) {
+    assertThat(execute(line.isEmpty() ? new String[0] : line.split(" "))).isEqualTo(2);
+
+    assertThat(out.toString()).isEmpty();
+    assertThat(err.toString()).contains("Usage: kodama");
+  }
+
+  @Test
+  void shouldNameEverySettingThatIsWrongOneALine() {
+    assertThat(execute("run", "--port=99999999", "--gateway.drain=soon")).isEqualTo(1);
+
+    assertThat(err.toString().lines())
+        .hasSize(2)
+        .anySatisfy(line -> assertThat(line).startsWith("http.port: '99999999' is not allowed"))
+        .anySatisfy(line -> assertThat(line).startsWith("gateway.drain: 'soon' is not allowed"));
+  }
+
+  @Test
+  void shouldTakeNoSecretFromACommandLine() {
+    assertThat(execute("run", "--db.password=sesame")).isEqualTo(1);
+    assertThat(execute("run", "--redis.url=redis://:sesame@cache")).isEqualTo(1);
+
+    assertThat(err.toString())
+        .contains("db.password: a secret on a command line", "KODAMA_REDIS_URL_FILE")
+        .doesNotContain("sesame");
+  }
+
+  @Test
+  void shouldSayWhatAGoodFileMeans(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("kodama.yaml"), "http:\n  port: 9090\n");
+
+    assertThat(execute("check-config", file.toString())).isZero();
+
+    assertThat(out.toString())
+        .isEqualTo(
+            file
+                + " is good: everything in one process, with its data in data, on port 9090 of 0.0.0.0\n");
+  }
+
+  @Test
+  void shouldNotCallAFileGoodThatSetsADatabaseWhichIsNotUsed(@TempDir Path folder)
+      throws IOException {
+    Path file = folder.resolve("kodama.yaml");
+    Files.writeString(file, "db:\n  url: jdbc:postgresql://db/kodama\n");
+
+    assertThat(execute("check-config", file.toString())).isZero();
+
+    assertThat(out.toString())
+        .startsWith("warning: db.url is not used")
+        .contains("can be used, with these warnings")
+        .doesNotContain("good");
+  }
+
+  @Test
+  void shouldLookForFilesThatMustExistTogetherWithAllElse(@TempDir Path folder) throws IOException {
+    Path file = folder.resolve("kodama.yaml");
+    Files.writeString(
+        file, "http:\n  prot: 1\n  tls-certificate: /no/cert.pem\n  tls-key: /no/key.pem\n");
+
+    assertThat(execute("check-config", file.toString())).isEqualTo(1);
+
+    assertThat(out.toString().lines())
+        .containsExactly(
+            file + " cannot be used:",
+            "  http.prot: there is no such setting (%s, line 2, column 9); did you mean http.port?"
+                .formatted(file),
+            "  http.tls-certificate: there is no file /no/cert.pem (%s, line 3, column 20)"
+                .formatted(file),
+            "  http.tls-key: there is no file /no/key.pem (%s, line 4, column 12)".formatted(file));
+  }
+
+  @Test
+  void shouldSayWhatIsWrongWithABadFile(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("kodama.yaml"), "http:\n  prot: 9090\n");
+
+    assertThat(execute("check-config", file.toString())).isEqualTo(1);
+
+    assertThat(out.toString()).contains("cannot be used", "http.prot: there is no such setting");
+  }
+
+  @Test
+  void shouldWarnOfABackupDirectoryThatCannotBeWritten(@TempDir Path folder) throws IOException {
+    Path file = folder.resolve("kodama.yaml");
+    Files.writeString(file, "backup:\n  at: \"03:30\"\n  dir: %s/backups\n".formatted(file));
+
+    assertThat(execute("check-config", file.toString())).isZero();
+
+    assertThat(out.toString()).startsWith("warning: backup.dir: " + file + " is a file");
+  }
+
+  private int execute(String... arguments) {
+    CommandLine line = Main.commandLine();
+    line.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
+    return line.execute(arguments);
+  }
+}

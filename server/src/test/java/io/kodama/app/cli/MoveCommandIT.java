@@ -1,0 +1,149 @@
+package io.kodama.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.app.Server;
+import io.kodama.app.TestServers;
+import io.kodama.client.http.KodamaApi;
+import io.kodama.client.http.Session;
+import io.kodama.core.store.postgres.OtherDatabase;
+import io.kodama.core.store.postgres.TestPostgres;
+import io.kodama.local.PostgresServer;
+import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.db.TestRoles;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** From a server by itself to a cluster's database. */
+@Tag("system")
+@Requires(Program.POSTGRESQL)
+class MoveCommandIT {
+
+  @TempDir private Path folder;
+
+  private String move(Path data, Path to, String... flags) {
+    StringWriter said = new StringWriter();
+    CommandLine line = Main.commandLine();
+    line.setOut(new PrintWriter(said)).setErr(new PrintWriter(said));
+    line.execute(
+        Stream.concat(Stream.of("move", "--to=" + to, "--data=" + data), Stream.of(flags))
+            .toArray(String[]::new));
+    return said.toString();
+  }
+
+  @Test
+  void shouldMoveWhilePeopleChatAndOnceMoreWhenTheyStopped() throws Exception {
+    DbConfig database = TestPostgres.emptyDatabase();
+    Path files = folder.resolve("shared");
+    Path keys = folder.resolve("cluster/keys.json");
+    Path cluster =
+        Files.writeString(
+            folder.resolve("cluster.yaml"),
+            """
+            composition: cluster
+            db: {url: "%s", user: %s, password: %s}
+            redis: {url: "redis://127.0.0.1:1"}
+            rabbit: {urls: "amqp://127.0.0.1:1"}
+            files: {dir: %s}
+            auth: {key-file: %s}
+            """
+                .formatted(database.url(), database.user(), database.password(), files, keys));
+    Path data = Files.createDirectory(folder.resolve("data"));
+    try (Server server = TestServers.start(data)) {
+      KodamaApi open = TestServers.api(server);
+      Session ann = open.register("ann", "staple in the rain", null);
+      String room = open.as(ann.accessToken()).createGroup("Notes", List.of()).roomId();
+      Path photo = Files.writeString(folder.resolve("photo.txt"), "all bytes of it");
+      String file = open.as(ann.accessToken()).files().send(room, "photo.txt", photo).fileId();
+
+      assertThat(move(data, cluster)).contains("1 files, 1 new", "still runs");
+
+      assertThat(OtherDatabase.names(database)).containsExactly("ann");
+      assertThat(files.resolve(folderOf(file)).resolve(file)).hasContent("all bytes of it");
+      assertThat(keys).hasSameTextualContentAs(data.resolve("keys.json"));
+      open.register("bob", "staple in the rain", null);
+    }
+
+    assertThat(move(data, cluster)).contains("All of it is there");
+    assertThat(OtherDatabase.names(database)).containsExactly("ann", "bob");
+
+    OtherDatabase.write(database);
+    assertThat(move(data, cluster)).contains("it is left as it is");
+  }
+
+  @Test
+  void shouldMoveAsTheOwnerOfADatabaseWithTheDocumentedRoles() throws Exception {
+    Path data = Files.createDirectory(folder.resolve("data"));
+    Path password = Files.writeString(folder.resolve("password"), "sesame");
+    try (PostgresServer postgres = PostgresServer.temporary(folder.resolve("postgres"))) {
+      postgres.start();
+      TestRoles.create(postgres, password, password);
+      Path cluster =
+          Files.writeString(
+              folder.resolve("cluster.yaml"),
+              """
+              composition: cluster
+              db: {url: "%s", user: %s}
+              redis: {url: "redis://127.0.0.1:1"}
+              rabbit: {urls: "amqp://127.0.0.1:1"}
+              auth: {key-file: %s}
+              """
+                  .formatted(postgres.jdbcUrl(), TestRoles.SERVERS, folder.resolve("keys.json")));
+      DbConfig servers =
+          new DbConfig(postgres.jdbcUrl(), TestRoles.SERVERS, "sesame", 2, Duration.ofSeconds(10));
+      String refusal = "the database user chat does not own the cluster's schema";
+      try (Server server = TestServers.start(data)) {
+        KodamaApi open = TestServers.api(server);
+        open.register("ann", "staple in the rain", null);
+
+        assertThat(move(data, cluster)).as("without a schema").contains(refusal, "KODAMA_DB_USER");
+        assertThat(move(data, cluster, "--db.user=" + TestRoles.OWNER)).contains("still runs");
+        assertThat(OtherDatabase.names(servers)).containsExactly("ann");
+
+        open.register("bob", "staple in the rain", null);
+        assertThat(move(data, cluster)).as("with a schema").contains(refusal);
+      }
+
+      assertThat(moveAsOwnerFromEnvironment(data, cluster, password))
+          .contains("All of it is there");
+      assertThat(OtherDatabase.names(servers)).containsExactly("ann", "bob");
+    }
+  }
+
+  private static String moveAsOwnerFromEnvironment(Path data, Path to, Path password)
+      throws Exception {
+    ProcessBuilder command =
+        new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            System.getProperty("java.class.path"),
+            Main.class.getName(),
+            "move",
+            "--to=" + to,
+            "--data=" + data);
+    command.environment().put("KODAMA_DB_USER", TestRoles.OWNER);
+    command.environment().put("KODAMA_DB_PASSWORD_FILE", password.toString());
+    Process process = command.redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
+    return output;
+  }
+
+  /** By the last bits of its id. */
+  private static String folderOf(String file) {
+    return "%02x".formatted(Long.parseLong(file) & 0xff);
+  }
+}

@@ -1,0 +1,74 @@
+package io.kodama.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.platform.config.Composition;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.config.S3Config;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine.ParseResult;
+
+class MoveTargetTest {
+
+  private static final String CLUSTER =
+      """
+      composition: cluster
+      db: {url: "jdbc:postgresql://db/kodama", user: kodama, password: servers}
+      rabbit: {urls: "amqp://rabbit"}
+      files: {dir: /cluster/files}
+      """;
+
+  @TempDir private Path folder;
+
+  private Config load(String yaml, Map<String, String> environment) throws IOException {
+    Path file = Files.writeString(folder.resolve("cluster.yaml"), CLUSTER + yaml);
+    ParseResult parsed = Main.commandLine().parseArgs("move", "--to=" + file).subcommand();
+    return MoveTarget.load(file, environment, parsed);
+  }
+
+  @Test
+  void shouldTakeServicesAndTheirSecretsFromTheEnvironment() throws IOException {
+    String secret = Files.writeString(folder.resolve("secret"), "sesame\n").toString();
+
+    Config cluster =
+        load(
+            "files.s3.bucket: chat",
+            Map.of(
+                "KODAMA_DB_USER", "kodama_owner",
+                "KODAMA_DB_PASSWORD_FILE", secret,
+                "KODAMA_REDIS_URL", "redis://cache",
+                "KODAMA_FILES_S3_ACCESS_KEY", "key",
+                "KODAMA_FILES_S3_SECRET_KEY_FILE", secret));
+
+    assertThat(cluster.db().orElseThrow())
+        .extracting(DbConfig::user, DbConfig::password)
+        .containsExactly("kodama_owner", "sesame");
+    assertThat(cluster.redisUrl()).isEqualTo("redis://cache");
+    assertThat(cluster.s3().map(S3Config::secretKey)).contains("sesame");
+  }
+
+  @Test
+  void shouldIgnoreVariablesOfTheEmbeddedServer() throws IOException {
+    Config cluster =
+        load(
+            """
+            redis.url: redis://cache
+            files.s3: {bucket: chat, access-key: cluster, secret-key: cluster}
+            """,
+            Map.of(
+                "KODAMA_COMPOSITION", "embedded",
+                "KODAMA_FILES_DIR", "/embedded/files",
+                "KODAMA_FILES_S3_ACCESS_KEY", "embedded",
+                "KODAMA_FILES_S3_SECRET_KEY", "embedded"));
+
+    assertThat(cluster.composition()).isEqualTo(Composition.CLUSTER);
+    assertThat(cluster.filesDir()).contains(Path.of("/cluster/files"));
+    assertThat(cluster.s3().map(S3Config::secretKey)).contains("cluster");
+  }
+}

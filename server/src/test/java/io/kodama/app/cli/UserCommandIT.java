@@ -1,0 +1,106 @@
+package io.kodama.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.app.Server;
+import io.kodama.app.TestServers;
+import io.kodama.client.http.KodamaApi;
+import io.kodama.client.http.Registration;
+import io.kodama.client.http.Session;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** People and the team by commands, while the server runs and while it does not. */
+@Tag("system")
+class UserCommandIT {
+
+  private static final String ADDRESS = "http://localhost:8080";
+  private static final String PASSWORD = "staple in the rain";
+
+  @TempDir private Path folder;
+
+  private record Result(int status, String out, String err) {}
+
+  private Result kodama(String... words) {
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    CommandLine line = Main.commandLine();
+    line.setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
+    List<String> all = new ArrayList<>(List.of(words));
+    all.add("--data=" + folder);
+    int status = line.execute(all.toArray(String[]::new));
+    return new Result(status, out.toString(), err.toString());
+  }
+
+  private static String code(String page, Result result) {
+    String link = ADDRESS + "/" + page + "/";
+    assertThat(result.out()).as(result.err()).startsWith(link).hasLineCount(1);
+    assertThat(result.err()).contains("http.public-url is not set");
+    return result.out().strip().substring(link.length());
+  }
+
+  @Test
+  void shouldSetUpAServerAndLetALockedOutAdministratorIn() throws Exception {
+    TestServers.installation(folder);
+    String first = code("reset", kodama("user", "create", "boss", "--admin"));
+    assertThat(kodama("user", "create", "Boss"))
+        .isEqualTo(new Result(3, "", "there is a user named Boss already\n"));
+
+    try (Server server = TestServers.start(folder)) {
+      KodamaApi open = TestServers.api(server);
+      Session boss = open.resetPassword(first, PASSWORD, null);
+      assertThat(kodama("team", "set", "name=Hanami 🌸", "registration=invite").out())
+          .contains("name=Hanami 🌸\nregistration=invite\ninvites=members\n");
+      assertThat(open.as(boss.accessToken()).admin().settings())
+          .returns("Hanami 🌸", settings -> settings.name())
+          .returns(Registration.INVITE, settings -> settings.registration());
+
+      String invite = code("invite", kodama("invite", "create", "boss", "--channel=Everyone"));
+      Session ann = open.register("ann", PASSWORD, null, null, invite);
+      assertThat(open.as(ann.accessToken()).rooms(null, null).rooms())
+          .singleElement()
+          .returns("Everyone", room -> room.name());
+      code("invite", kodama("invite", "create", "boss", "--channel=Everyone", "--uses=1"));
+      assertThat(kodama("invite", "create", "ann", "--channel=Everyone").status()).isEqualTo(1);
+
+      Result link = kodama("user", "reset", "ann", "--http.public-url=https://chat.example.com");
+      assertThat(link.out()).startsWith("https://chat.example.com/reset/");
+      assertThat(link.err()).isEmpty();
+
+      sayWhatIsWrong();
+
+      open.resetPassword(code("reset", kodama("user", "reset", "BOSS")), "another one", null);
+    }
+
+    String code = code("reset", kodama("user", "reset", "boss"));
+    try (Server server = TestServers.start(folder)) {
+      assertThat(TestServers.api(server).resetPassword(code, PASSWORD, null).user().username())
+          .isEqualTo("boss");
+    }
+  }
+
+  private void sayWhatIsWrong() throws IOException {
+    Path password = Files.writeString(folder.resolve("password"), "short\n");
+
+    assertThat(kodama("user", "reset", "nobody"))
+        .isEqualTo(new Result(1, "", "there is no user named nobody\n"));
+    assertThat(kodama("user", "create", "no body").err()).contains("cannot be a user name");
+    assertThat(kodama("user", "create", "ann", "--password-file=" + password).err())
+        .contains("8 to 256");
+    assertThat(kodama("team", "set", "registration=maybe").err()).contains("team.registration");
+    assertThat(kodama("team", "set", "colour=red").err()).contains("no setting colour");
+    assertThat(kodama("team", "show", "--team.name=Fixed").out()).startsWith("name=Fixed\n");
+    assertThat(kodama("team", "set", "name=Free", "--team.name=Fixed").status()).isEqualTo(1);
+    assertThat(kodama("invite", "create", "nobody").status()).isEqualTo(1);
+    assertThat(kodama("invite", "create", "nobody", "--days=31").err()).contains("1 to 30");
+  }
+}

@@ -1,0 +1,127 @@
+package io.kodama.app.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kodama.app.Server;
+import io.kodama.app.TestServers;
+import io.kodama.client.http.KodamaApi;
+import io.kodama.client.http.NewUser;
+import io.kodama.client.http.ProblemException;
+import io.kodama.client.http.Session;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.platform.runtime.StartFailure;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What becomes of the demo's accounts when its folder is used in earnest. */
+@Tag("system")
+class DemoAccountsIT {
+
+  private static final String OWN = "correct horse battery";
+
+  @TempDir private Path folder;
+
+  @Test
+  void shouldEndWithTheDemoButForWhoeverMadeOneTheirs() throws Exception {
+    TestServers.installation(folder);
+    Session aiko;
+    String issued;
+    String room;
+    try (Server server = demo()) {
+      aiko = TestServers.api(server).login("aiko", DemoChat.PASSWORD);
+      KodamaApi administrator = TestServers.api(server).as(aiko.accessToken());
+      issued =
+          administrator
+              .admin()
+              .createTokens(List.of(aiko.user().userId()), null)
+              .getFirst()
+              .accessToken();
+      room =
+          administrator.rooms(null, null).rooms().stream()
+              .filter(found -> "general".equals(found.name()))
+              .findFirst()
+              .orElseThrow()
+              .roomId();
+      changePassword(server, TestServers.api(server).login("mei", DemoChat.PASSWORD));
+    }
+
+    try (Server server = TestServers.start(folder)) {
+      KodamaApi open = TestServers.api(server);
+      for (String name : List.of("aiko", "ben", "haru")) {
+        assertRefused(() -> open.login(name, DemoChat.PASSWORD));
+      }
+      assertRefused(() -> open.refresh(aiko.refreshToken()));
+      assertRefused(() -> open.as(aiko.accessToken()).me());
+      assertRefused(() -> open.as(issued).me());
+
+      KodamaApi mei = open.as(open.login("mei", OWN).accessToken());
+      assertThat(mei.messages(room, null, null, null).messages()).isNotEmpty();
+      assertThat(isAdministrator(mei)).isFalse();
+      assertThat(isAdministrator(open.as(open.register("boss", OWN, null).accessToken()))).isTrue();
+      assertThat(isAdministrator(open.as(open.register("clerk", OWN, null).accessToken())))
+          .isFalse();
+    }
+  }
+
+  @Test
+  void shouldComeBackWithTheDemo() throws Exception {
+    TestServers.installation(folder);
+    demo().close();
+    TestServers.start(folder).close();
+
+    try (Server server = Server.startForDemo(TestServers.config(folder, Map.of()))) {
+      assertThat(server.demo().orElseThrow().add(DemoScript.STUDIO))
+          .extracting(User::username, User::admin)
+          .hasSize(4)
+          .first()
+          .satisfies(aiko -> assertThat(aiko.toList()).containsExactly("aiko", true));
+    }
+  }
+
+  private Server demo() throws StartFailure {
+    Server server = Server.startForDemo(TestServers.config(folder, Map.of()));
+    server.demo().orElseThrow().add(DemoScript.STUDIO);
+    return server;
+  }
+
+  private static void changePassword(Server server, Session session) throws Exception {
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      HttpRequest request =
+          HttpRequest.newBuilder(URI.create(server.url() + "/api/v1/auth/password"))
+              .header("Authorization", "Bearer " + session.accessToken())
+              .header("Content-Type", "application/json")
+              .PUT(
+                  HttpRequest.BodyPublishers.ofString(
+                      "{\"password\":\"%s\",\"new_password\":\"%s\"}"
+                          .formatted(DemoChat.PASSWORD, OWN)))
+              .build();
+      assertThat(http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode())
+          .isEqualTo(204);
+    }
+  }
+
+  private static boolean isAdministrator(KodamaApi user) {
+    try {
+      return !user.admin().createUsers(List.of(new NewUser("visitor", null))).isEmpty();
+    } catch (ProblemException e) {
+      assertThat(e.status()).isEqualTo(403);
+      return false;
+    }
+  }
+
+  private static void assertRefused(ThrowingCallable call) {
+    assertThatThrownBy(call)
+        .isInstanceOfSatisfying(
+            ProblemException.class, refusal -> assertThat(refusal.status()).isEqualTo(401));
+  }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.auth.openid;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.auth.passkey;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.balance.memory;
-
-import org.jspecify.annotations.NullMarked;

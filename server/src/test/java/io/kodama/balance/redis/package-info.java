@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.balance.redis;
-
-import org.jspecify.annotations.NullMarked;

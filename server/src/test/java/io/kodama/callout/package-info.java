@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.callout;
-
-import org.jspecify.annotations.NullMarked;

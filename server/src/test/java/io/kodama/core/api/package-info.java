@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.core.api;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.core.delivery;
+
+import org.jspecify.annotations.NullMarked;

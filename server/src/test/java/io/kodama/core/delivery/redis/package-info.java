@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.core.delivery.redis;
+
+import org.jspecify.annotations.NullMarked;

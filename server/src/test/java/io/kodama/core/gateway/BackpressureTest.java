@@ -1,0 +1,47 @@
+package io.kodama.core.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.channel.embedded.EmbeddedChannel;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class BackpressureTest {
+
+  private final EmbeddedChannel channel = new EmbeddedChannel();
+  private final Backpressure backpressure = new Backpressure(channel);
+
+  @AfterEach
+  void close() {
+    channel.close();
+  }
+
+  @Test
+  void shouldHearWhoWaitsForAnswersNowAndThen() {
+    backpressure.regulate(255, 255 * 1024);
+
+    assertThat(channel.config().isAutoRead()).isTrue();
+  }
+
+  @Test
+  void shouldNotHearMoreBeforeHalfOfTheAnswersAreOut() {
+    backpressure.regulate(256, 0);
+    assertThat(channel.config().isAutoRead()).isFalse();
+
+    backpressure.regulate(129, 0);
+    assertThat(channel.config().isAutoRead()).isFalse();
+
+    backpressure.regulate(128, 0);
+    assertThat(channel.config().isAutoRead()).isTrue();
+  }
+
+  @Test
+  void shouldNotHearMoreFromWhoDoesNotTakeItsAnswers() {
+    backpressure.regulate(0, 256 * 1024);
+    assertThat(channel.config().isAutoRead()).isFalse();
+    assertThat(backpressure.isHolding()).isTrue();
+
+    backpressure.regulate(0, 128 * 1024);
+    assertThat(channel.config().isAutoRead()).isTrue();
+  }
+}

@@ -1,0 +1,404 @@
+package io.kodama.core.gateway;
+
+import io.kodama.client.frame.ClientFrame;
+import io.kodama.client.frame.ServerFrame;
+import io.kodama.client.raw.RawConnection;
+import io.kodama.core.auth.AccessTokens;
+import io.kodama.core.auth.Revocations;
+import io.kodama.core.auth.SigningKeys;
+import io.kodama.core.balance.memory.OnlyWorker;
+import io.kodama.core.delivery.RoomChange;
+import io.kodama.core.delivery.memory.MemoryDelivery;
+import io.kodama.core.ingest.IngestLog;
+import io.kodama.core.ingest.memory.MemoryIngestLog;
+import io.kodama.core.live.memory.MemoryLiveBus;
+import io.kodama.core.presence.memory.MemoryPresence;
+import io.kodama.core.receipts.memory.MemoryReceipts;
+import io.kodama.core.room.PostgresRoomStore;
+import io.kodama.core.store.RoomStore.Created;
+import io.kodama.core.store.RoomStore.NewRoom;
+import io.kodama.core.store.TokenHash;
+import io.kodama.core.store.postgres.PostgresChangeStore;
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.PostgresMessageStore;
+import io.kodama.core.store.postgres.TestPostgres;
+import io.kodama.core.user.ProfileStore;
+import io.kodama.core.user.TokenStore;
+import io.kodama.core.user.TokenStore.NewSignIn;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserStore.NewUser;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.core.worker.Worker;
+import io.kodama.feature.integrations.bots.BotStore;
+import io.kodama.feature.integrations.bots.Bots;
+import io.kodama.model.DeviceId;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import io.kodama.platform.config.GatewayConfig;
+import io.kodama.platform.config.IngestConfig;
+import io.kodama.platform.config.LiveConfig;
+import io.kodama.platform.config.Origins;
+import io.kodama.platform.config.PresenceConfig;
+import io.kodama.platform.config.Rate;
+import io.kodama.platform.config.WorkerConfig;
+import io.kodama.platform.telemetry.Metrics;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerOptions;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A gateway that can be connected to, with a worker and a database behind it. Its timers and store
+ * pollers do not run on their own: see {@link #tick} and {@link #polling}.
+ */
+final class GatewayFixture implements AutoCloseable {
+
+  private static final LiveConfig LIVE =
+      new LiveConfig(
+          100,
+          Rate.perDay(50, 50),
+          Rate.perSecond(200, 200),
+          4 * 1024,
+          1_000,
+          256 * 1024,
+          256 * 1024,
+          Rate.perSecond(2_000_000, 2_000_000));
+
+  private static final String ID = "gateway-test";
+
+  /** The upper limit for anything that must happen. */
+  static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  /** A timeout or period that no test reaches. */
+  static final Duration NEVER = Duration.ofHours(1);
+
+  private static final Duration OFTEN = Duration.ofMillis(20);
+  private static final Periods MANUAL = new Periods(NEVER, NEVER, NEVER, NEVER, NEVER, NEVER);
+  private static final Periods FAST = new Periods(OFTEN, OFTEN, OFTEN, OFTEN, OFTEN, OFTEN);
+
+  final PostgresDatabase database;
+  final AtomicLong ids;
+  final UserStore users;
+  final PostgresRoomStore rooms;
+  final UnsteadyRooms gatewaysRooms;
+  final PostgresMessageStore messages;
+  final MemoryDelivery bus = new MemoryDelivery(ID);
+  final LossyDelivery delivery = new LossyDelivery(bus);
+  final MemoryLiveBus live = new MemoryLiveBus(1_000, 256 * 1024, System::nanoTime);
+  final MemoryReceipts receipts = new MemoryReceipts(System::nanoTime);
+  final Metrics metrics = new Metrics();
+  private final TokenStore signIns;
+  final Revocations revocations = new Revocations(Duration.ofHours(1), InstantSource.system());
+  final Bots bots;
+  final AccessTokens tokens;
+  final Gateway gateway;
+  final URI url;
+  private final MemoryIngestLog ingest;
+  private final MemoryPresence presence;
+  private final Worker worker;
+  private final Vertx vertx = Vertx.vertx();
+
+  private final boolean ownsDatabase;
+  private volatile Duration clockOffset = Duration.ZERO;
+
+  GatewayFixture() {
+    this(null, defaults(), log -> log, MANUAL);
+  }
+
+  /**
+   * @param parent whose database is used; null for a new database
+   */
+  private GatewayFixture(
+      @Nullable GatewayFixture parent,
+      GatewayConfig config,
+      UnaryOperator<IngestLog> front,
+      Periods periods) {
+    ownsDatabase = parent == null;
+    database = parent == null ? TestPostgres.migrated() : parent.database;
+    ids = parent == null ? new AtomicLong(1_000) : parent.ids;
+    users = new UserStore(database);
+    rooms = new PostgresRoomStore(database);
+    gatewaysRooms = new UnsteadyRooms(rooms);
+    messages = new PostgresMessageStore(database, ids::incrementAndGet);
+    signIns = new TokenStore(database);
+    bots = new Bots(new BotStore(database), ids::incrementAndGet, InstantSource.system());
+    tokens = tokens().with(bots);
+    ingest =
+        new MemoryIngestLog(new IngestConfig(4, 20_000, 1 << 24, 500, 1 << 18, TIMEOUT), metrics);
+    presence =
+        new MemoryPresence(
+            new PresenceConfig(NEVER, Duration.ZERO),
+            config.connectionsPerUser(),
+            InstantSource.system());
+    worker =
+        new Worker(
+            ingest,
+            messages,
+            delivery,
+            new OnlyWorker(),
+            new WorkerConfig(500, 32, Duration.ofSeconds(1)),
+            metrics);
+    worker.start();
+    revocations.start(signIns, users);
+    gateway =
+        new Gateway(
+            new GatewayPorts(
+                front.apply(ingest),
+                bus,
+                delivery,
+                presence,
+                live,
+                receipts,
+                gatewaysRooms.store(),
+                messages,
+                new PostgresChangeStore(database),
+                new ProfileStore(database)),
+            tokens,
+            config,
+            LIVE,
+            new Origins(List.of("https://chat.example")),
+            "test",
+            () -> Instant.now().plus(clockOffset),
+            metrics,
+            periods);
+    gateway.open().toCompletableFuture().join();
+    int port =
+        vertx
+            .createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false))
+            .requestHandler(gateway::handle)
+            .listen(0, "127.0.0.1")
+            .toCompletionStage()
+            .toCompletableFuture()
+            .join()
+            .actualPort();
+    url = URI.create("http://127.0.0.1:" + port);
+  }
+
+  /** Starts another gateway on the same database. The caller closes it. */
+  GatewayFixture another(GatewayConfig config) {
+    return another(config, log -> log);
+  }
+
+  /**
+   * Starts another gateway on the same database. The caller closes it.
+   *
+   * @param front replaces the gateway's ingest log; the caller closes the replacement
+   */
+  GatewayFixture another(GatewayConfig config, UnaryOperator<IngestLog> front) {
+    return new GatewayFixture(this, config, front, MANUAL);
+  }
+
+  /** Starts another gateway whose timers and pollers run every few milliseconds. */
+  GatewayFixture polling(GatewayConfig config) {
+    return new GatewayFixture(this, config, log -> log, FAST);
+  }
+
+  /** Runs the timers of all connections once, after their event loops have read their sockets. */
+  void tick() {
+    for (LoopShard shard : gateway.shards()) {
+      CompletableFuture<Void> done = new CompletableFuture<>();
+      Runnable tick =
+          () -> {
+            shard.tick();
+            done.complete(null);
+          };
+      // An event loop polls its sockets before it runs a task that it has scheduled with a delay.
+      shard.execute(() -> shard.executeAfter(Duration.ofNanos(1), tick));
+      await(done);
+    }
+  }
+
+  /** Runs {@link #tick} while the gateway's clock is ahead by the given time. */
+  void tickAfter(Duration time) {
+    clockOffset = time;
+    try {
+      tick();
+    } finally {
+      clockOffset = Duration.ZERO;
+    }
+  }
+
+  static GatewayConfig defaults() {
+    return config(Rate.perSecond(10_000, 10_000));
+  }
+
+  static GatewayConfig config(Rate messages) {
+    return config(NEVER, messages, NEVER);
+  }
+
+  /** The heartbeat interval equals one manual {@link #tick}. */
+  static GatewayConfig config(Duration helloTimeout, Rate messages, Duration maxQueueDelay) {
+    return new GatewayConfig(
+        helloTimeout,
+        NEVER,
+        64 * 1024,
+        256 * 1024,
+        3,
+        messages,
+        Rate.perSecond(20, 20),
+        100,
+        maxQueueDelay,
+        50,
+        TIMEOUT);
+  }
+
+  UserId user() {
+    return users(1).getFirst();
+  }
+
+  List<UserId> users(int count) {
+    return users
+        .createAll(
+            IntStream.range(0, count)
+                .mapToObj(i -> new UserId(ids.incrementAndGet()))
+                .map(id -> new NewUser(id, "user" + id, "User " + id, null, Instant.now()))
+                .toList())
+        .stream()
+        .map(User::userId)
+        .toList();
+  }
+
+  /** A group; the first is its owner. */
+  RoomId group(List<UserId> members) {
+    RoomId id = new RoomId(ids.incrementAndGet());
+    rooms.create(
+        new NewRoom(id, RoomType.GROUP, "group", members.getFirst(), members, Instant.now()));
+    return id;
+  }
+
+  /** A group made while its members are connected, and told of as the API does it. */
+  RoomId announcedGroup(List<UserId> members) {
+    Announced group = announceGroup(members);
+    await(group.told());
+    return group.roomId();
+  }
+
+  /**
+   * @param told completes when every connection has it
+   */
+  record Announced(RoomId roomId, CompletionStage<Void> told) {}
+
+  /** The same, without waiting for anybody to have heard of it. */
+  Announced announceGroup(List<UserId> members) {
+    NewRoom group =
+        new NewRoom(
+            new RoomId(ids.incrementAndGet()),
+            RoomType.GROUP,
+            "group",
+            members.getFirst(),
+            members,
+            Instant.now());
+    if (rooms.create(group) instanceof Created.New made) {
+      return new Announced(
+          made.room().roomId(),
+          delivery.changed(new RoomChange.MembersAdded(made.room(), members)));
+    }
+    throw new AssertionError("the group was there before");
+  }
+
+  void remove(RoomId room, UserId user) {
+    rooms.removeMember(room, user, Instant.now());
+    await(delivery.changed(new RoomChange.MembersRemoved(room, List.of(user))));
+  }
+
+  private static void await(CompletionStage<Void> told) {
+    told.toCompletableFuture().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+  }
+
+  String token(UserId user) {
+    return token(user, Duration.ofMinutes(10));
+  }
+
+  String token(UserId user, Duration ttl) {
+    return tokens.issue(user, null, false, ttl);
+  }
+
+  private AccessTokens tokens() {
+    return new AccessTokens(SigningKeys.ephemeral(), revocations, InstantSource.system());
+  }
+
+  /** A token of a server with other keys. */
+  String foreignToken(UserId user) {
+    return tokens().issue(user, null, false, Duration.ofMinutes(10));
+  }
+
+  /** A token that ends with {@link #signOut}. */
+  String signIn(UserId user) {
+    long id = ids.incrementAndGet();
+    Instant now = Instant.now();
+    signIns.startFamily(
+        new NewSignIn(
+            id,
+            user,
+            new DeviceId("device-1"),
+            "",
+            "",
+            new TokenHash("hash" + id),
+            now.plusSeconds(600),
+            Long.MAX_VALUE),
+        now);
+    return tokens.issue(user, null, id, false, Duration.ofMinutes(10));
+  }
+
+  void signOut(UserId user) {
+    signIns
+        .signIns(user, Instant.now())
+        .forEach(one -> signIns.revokeSignIn(user, one.id(), Instant.now()));
+    revocations.refresh();
+  }
+
+  /** A token whose sign-in has ended, and every server knows. */
+  String revokedToken(UserId user) {
+    String token = signIn(user);
+    signOut(user);
+    return token;
+  }
+
+  RawConnection open() throws IOException {
+    return RawConnection.open(url);
+  }
+
+  /** Connected and welcomed. */
+  RawConnection connect(UserId user, String device) throws IOException {
+    RawConnection connection = open();
+    connection.send(new ClientFrame.Hello(token(user), device, true));
+    connection.await(ServerFrame.Welcome.class, TIMEOUT);
+    return connection;
+  }
+
+  RawConnection connect(UserId user) throws IOException {
+    return connect(user, "device-1");
+  }
+
+  static ClientFrame.Send send(RoomId room, String content) {
+    return new ClientFrame.Send(UUID.randomUUID().toString(), room.toString(), content, "text");
+  }
+
+  @Override
+  public void close() {
+    gateway.close();
+    revocations.close();
+    ingest.close();
+    worker.close();
+    presence.close();
+    bus.close();
+    vertx.close().toCompletionStage().toCompletableFuture().join();
+    metrics.close();
+    if (ownsDatabase) {
+      database.close();
+    }
+  }
+}

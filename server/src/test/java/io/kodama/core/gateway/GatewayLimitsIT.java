@@ -1,0 +1,195 @@
+package io.kodama.core.gateway;
+
+import static io.kodama.core.gateway.GatewayFixture.send;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.kodama.client.frame.ClientFrame;
+import io.kodama.client.frame.ErrorCode;
+import io.kodama.client.frame.ServerFrame;
+import io.kodama.client.raw.RawConnection;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.config.Rate;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Timeouts, rates and the end, each with a gateway that is short of patience. */
+class GatewayLimitsIT {
+
+  private static final Duration SOON = ofSeconds(60);
+
+  private static GatewayFixture shared;
+
+  @BeforeAll
+  static void start() {
+    shared = new GatewayFixture();
+  }
+
+  @AfterAll
+  static void stop() {
+    shared.close();
+  }
+
+  @Test
+  void shouldCloseWhoSaysNoHello() throws IOException {
+    try (GatewayFixture fixture =
+            shared.polling(
+                GatewayFixture.config(
+                    ofMillis(1), Rate.perSecond(100, 500), GatewayFixture.NEVER));
+        RawConnection silent = fixture.open()) {
+      assertThat(silent.awaitClose(SOON)).isEqualTo(4401);
+    }
+  }
+
+  @Test
+  void shouldCloseWhoIsSilentAndKeepWhoAnswersPings() throws IOException {
+    UserId user = shared.user();
+    try (GatewayFixture fixture = shared.another(GatewayFixture.defaults());
+        RawConnection answering = fixture.connect(user);
+        RawConnection silent = fixture.connect(fixture.user())) {
+      silent.pauseReading();
+      // A paused client may still answer one ping. Three ticks without an answer close it.
+      for (int i = 0; i < 8; i++) {
+        fixture.tick();
+        // The client has answered the tick's ping by the time it receives this later frame.
+        fixture.announcedGroup(List.of(user));
+        answering.await(ServerFrame.RoomChange.class, SOON);
+      }
+      assertThat(answering.isClosed()).isFalse();
+      silent.awaitClose(SOON);
+      await().until(() -> fixture.metrics.scrape().contains("kodama_gateway_connections 1.0"));
+      answering.send(new ClientFrame.Ping());
+      answering.await(ServerFrame.Pong.class, SOON);
+    }
+  }
+
+  @Test
+  void shouldHoldBackWhoSendsTooFast() throws IOException {
+    try (GatewayFixture fixture = shared.another(GatewayFixture.config(Rate.perDay(1, 5)))) {
+      UserId alice = fixture.user();
+      RoomId room = fixture.group(List.of(alice));
+      try (RawConnection connection = fixture.connect(alice)) {
+        for (int i = 0; i < 6; i++) {
+          connection.send(send(room, "m" + i));
+        }
+        ServerFrame.Refusal refusal = connection.await(ServerFrame.Refusal.class, SOON);
+        assertThat(refusal.code()).isEqualTo(ErrorCode.RATE_LIMITED);
+        assertThat(refusal.clientId()).isNotNull();
+        assertThat(refusal.retryAfterMs())
+            .isBetween(Duration.ofHours(23).toMillis(), Duration.ofDays(1).toMillis());
+      }
+    }
+  }
+
+  @Test
+  void shouldLetWhoMarksEachMessageAsReadGoOnWriting() throws IOException {
+    try (GatewayFixture fixture = shared.another(GatewayFixture.config(Rate.perDay(5, 5)))) {
+      UserId alice = fixture.user();
+      RoomId room = fixture.group(List.of(alice));
+      try (RawConnection connection = fixture.connect(alice)) {
+        for (int i = 0; i < 5; i++) {
+          connection.send(new ClientFrame.Read(room.toString(), 0));
+        }
+        for (int i = 0; i < 5; i++) {
+          connection.send(send(room, "m" + i));
+          connection.await(ServerFrame.Ack.class, SOON);
+        }
+      }
+    }
+  }
+
+  @Test
+  void shouldRefuseSocketsPastTheLimit() throws IOException {
+    List<RawConnection> open = new ArrayList<>();
+    try (GatewayFixture fixture = shared.another(GatewayFixture.defaults())) {
+      for (int i = 0; i < 50; i++) {
+        open.add(fixture.open());
+      }
+      assertThatThrownBy(fixture::open).isInstanceOf(IOException.class).hasMessageContaining("503");
+      open.removeLast().close();
+      await().ignoreExceptions().until(() -> open.add(fixture.open()));
+    } finally {
+      open.forEach(RawConnection::close);
+    }
+  }
+
+  @Test
+  void shouldAnswerWhatIsInFlightAndSendEverybodyElsewhereWhenItDrains() throws IOException {
+    try (GatewayFixture fixture = shared.another(GatewayFixture.defaults())) {
+      UserId alice = fixture.user();
+      RoomId room = fixture.group(List.of(alice));
+      try (RawConnection connection = fixture.connect(alice)) {
+        for (int i = 0; i < 50; i++) {
+          connection.send(send(room, "m" + i));
+        }
+        connection.await(ServerFrame.Ack.class, SOON);
+        fixture.gateway.drain();
+
+        assertThat(connection.awaitClose(SOON)).isEqualTo(1012);
+        String all = String.join("\n", connection.texts());
+        assertThat(all.split("\"type\":\"ack\"", -1)).hasSize(51);
+        assertThat(all).contains("\"type\":\"reconnect\"");
+        assertThatThrownBy(fixture::open).hasMessageContaining("503");
+      }
+    }
+  }
+
+  @Test
+  void shouldHoldNothingOfThoseWhoLeft() throws IOException {
+    try (GatewayFixture fixture = shared.another(GatewayFixture.defaults())) {
+      List<UserId> users = fixture.users(10);
+      RoomId kept = fixture.group(users);
+      List<RawConnection> open = new ArrayList<>();
+      for (UserId user : users) {
+        open.add(fixture.connect(user));
+      }
+      RoomId left = fixture.announcedGroup(users);
+      fixture.remove(left, users.getFirst());
+      open.getFirst().send(new ClientFrame.WatchPresence(List.of(users.getLast().toString())));
+      open.getLast().send(send(kept, "the last word"));
+      open.getFirst().await(ServerFrame.Live.class, SOON);
+      assertThat(fixture.metrics.scrape()).contains("kodama_gateway_rooms 2.0");
+
+      open.forEach(RawConnection::close);
+
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(fixture.metrics.scrape())
+                      .contains("kodama_gateway_rooms 0.0", "kodama_gateway_connections 0.0"));
+    }
+  }
+
+  @Test
+  void shouldCountEachMessageOnce() throws IOException {
+    try (GatewayFixture fixture = shared.another(GatewayFixture.defaults())) {
+      UserId alice = fixture.user();
+      RoomId room = fixture.group(List.of(alice));
+      try (RawConnection connection = fixture.connect(alice)) {
+        for (int i = 0; i < 3; i++) {
+          connection.send(send(room, "m" + i));
+          connection.await(ServerFrame.Ack.class, SOON);
+        }
+        // The last is counted just after its sender was told.
+        await()
+            .untilAsserted(
+                () ->
+                    assertThat(fixture.metrics.scrape())
+                        .contains(
+                            "kodama_messages_accepted_total 3.0",
+                            "kodama_messages_stored_total 3.0",
+                            "kodama_messages_delivered_total 3.0",
+                            "kodama_ingest_to_ack_seconds_count 3"));
+      }
+    }
+  }
+}

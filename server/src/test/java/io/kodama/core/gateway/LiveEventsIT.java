@@ -1,0 +1,286 @@
+package io.kodama.core.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.client.frame.ClientFrame;
+import io.kodama.client.frame.ServerFrame;
+import io.kodama.client.raw.RawConnection;
+import io.kodama.core.delivery.RoomChange;
+import io.kodama.core.live.Keep;
+import io.kodama.core.protocol.EventFrames;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.RoomStore.NewRoom;
+import io.kodama.core.user.TokenStore.Right;
+import io.kodama.feature.integrations.bots.BotStore.Change;
+import io.kodama.feature.integrations.bots.Bots;
+import io.kodama.model.EventsFrom;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Events of the moment, as clients see them. */
+class LiveEventsIT {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static GatewayFixture fixture;
+
+  @BeforeAll
+  static void start() {
+    fixture = new GatewayFixture();
+  }
+
+  @AfterAll
+  static void stop() {
+    fixture.close();
+  }
+
+  private static void watch(RawConnection connection, RoomId... rooms) throws IOException {
+    String ids = String.join(",", List.of(rooms).stream().map(room -> "\"" + room + "\"").toList());
+    connection.sendText("{\"type\":\"watch\",\"room_ids\":[" + ids + "]}");
+  }
+
+  private static void publish(RawConnection connection, RoomId room, String rest)
+      throws IOException {
+    connection.sendText("{\"type\":\"event\",\"room_id\":\"" + room + "\"," + rest + "}");
+  }
+
+  /** Events and errors, without what differs each time; how many watch may be said again. */
+  private static List<String> seen(RawConnection connection) {
+    Set<String> counts = new HashSet<>();
+    return connection.texts().stream()
+        .flatMap(String::lines)
+        .map(LiveEventsIT::read)
+        .filter(frame -> List.of("event", "error").contains(frame.path("type").asText()))
+        .map(
+            frame ->
+                frame.path("type").asText().equals("error")
+                    ? frame.path("code").asText() + " " + frame.path("name").asText()
+                    : frame.path("name").asText() + "=" + frame.path("data"))
+        .filter(text -> !text.startsWith("watchers=") || counts.add(text))
+        .toList();
+  }
+
+  private static JsonNode read(String text) {
+    try {
+      return JSON.readTree(text);
+    } catch (IOException e) {
+      throw new AssertionError("no JSON: " + text, e);
+    }
+  }
+
+  private static void sees(RawConnection connection, String... expected) {
+    await().untilAsserted(() -> assertThat(seen(connection)).containsExactly(expected));
+  }
+
+  private static RoomId channel(UserId owner) {
+    RoomId id = new RoomId(fixture.ids.incrementAndGet());
+    fixture.rooms.create(
+        new NewRoom(id, RoomType.CHANNEL, "live " + id, owner, List.of(owner), Instant.now()));
+    return id;
+  }
+
+  @Test
+  void shouldTellEverybodyWhoWatchesAndNobodyElse() throws IOException {
+    List<UserId> users = fixture.users(3);
+    RoomId room = fixture.group(users);
+    try (RawConnection ann = fixture.connect(users.get(0));
+        RawConnection ben = fixture.connect(users.get(1));
+        RawConnection deaf = fixture.connect(users.get(2))) {
+      watch(ann, room);
+      sees(ann, "watchers=1");
+      watch(ben, room);
+      sees(ben, "watchers=2");
+      publish(ann, room, "\"name\":\"heart\",\"data\":{\"x\": 1.50, \"t\": \"a\\n b\"}");
+      publish(ann, room, "\"name\":\"heart\",\"data\":[ ]");
+      sees(ann, "watchers=1", "heart={\"x\":1.5,\"t\":\"a\\n b\"}", "heart=[]");
+      sees(ben, "watchers=2", "heart={\"x\":1.5,\"t\":\"a\\n b\"}", "heart=[]");
+      JsonNode event = read(ben.texts().getLast());
+      assertThat(event.path("user_id").asText()).isEqualTo(users.get(0).toString());
+      assertThat(event.path("room_id").asText()).isEqualTo(room.toString());
+      assertThat(event.has("keep")).isFalse();
+      assertThat(event.path("from").asText()).startsWith("gateway-test");
+      deaf.send(new ClientFrame.Ping());
+      deaf.await(ServerFrame.Pong.class, GatewayFixture.TIMEOUT);
+      assertThat(seen(deaf)).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldGiveWhoComesLaterWhatIsKept() throws IOException {
+    List<UserId> users = fixture.users(2);
+    RoomId room = fixture.group(users);
+    try (RawConnection ben = fixture.connect(users.get(1))) {
+      try (RawConnection ann = fixture.connect(users.get(0))) {
+        watch(ann, room);
+        publish(ann, room, "\"name\":\"price\",\"data\":1,\"keep\":\"last\"");
+        publish(ann, room, "\"name\":\"price\",\"data\":2,\"keep\":\"last\"");
+        publish(ann, room, "\"name\":\"cursor\",\"data\":3,\"keep\":\"here\"");
+        sees(ann, "watchers=1", "price=1", "price=2", "cursor=3");
+        watch(ben, room);
+        sees(ben, "price=2", "cursor=3", "watchers=2");
+      }
+      await().until(() -> seen(ben).contains("cursor=null"));
+      publish(ben, room, "\"name\":\"price\",\"data\":null,\"keep\":\"last\"");
+      await().until(() -> seen(ben).contains("price=null"));
+    }
+  }
+
+  @Test
+  void shouldLetOnlyWhoMayWatchAndPublish() throws IOException {
+    List<UserId> users = fixture.users(2);
+    UserId guest = users.get(1);
+    RoomId open = channel(users.get(0));
+    RoomId secret = fixture.group(List.of(users.get(0)));
+    try (RawConnection owner = fixture.connect(users.get(0));
+        RawConnection visitor = fixture.connect(guest)) {
+      watch(visitor, secret, open);
+      await().until(() -> seen(visitor).size() == 2);
+      assertThat(seen(visitor)).containsExactlyInAnyOrder("not_found ", "watchers=1");
+      publish(visitor, open, "\"name\":\"heart\",\"data\":1");
+      publish(visitor, secret, "\"name\":\"heart\",\"data\":1");
+      publish(visitor, secret, "\"name\":\"watchers\",\"data\":1");
+      publish(visitor, secret, "\"name\":\"heart\",\"data\":null");
+      publish(visitor, secret, "\"name\":\"heart\"");
+      await().until(() -> seen(visitor).size() == 7);
+      assertThat(seen(visitor).subList(2, 7))
+          .containsExactlyInAnyOrder(
+              "not_allowed heart",
+              "not_found heart",
+              "bad_request watchers",
+              "bad_request heart",
+              "bad_request heart");
+      publish(owner, open, "\"name\":\"score\",\"data\":1");
+      await().until(() -> seen(visitor).contains("score=1"));
+      fixture.rooms.choosePublishers(open, EventsFrom.BACKEND);
+      fixture
+          .delivery
+          .changed(new RoomChange.Updated(fixture.rooms.find(open).orElseThrow()))
+          .toCompletableFuture()
+          .join();
+      publish(owner, open, "\"name\":\"score\",\"data\":2");
+      await().until(() -> seen(owner).contains("not_allowed score"));
+    }
+  }
+
+  @Test
+  void shouldTellNothingMoreToWhoWasRemoved() throws IOException {
+    List<UserId> users = fixture.users(2);
+    RoomId room = fixture.group(users);
+    try (RawConnection ann = fixture.connect(users.get(0));
+        RawConnection ben = fixture.connect(users.get(1))) {
+      watch(ann, room);
+      sees(ann, "watchers=1");
+      watch(ben, room);
+      await().until(() -> seen(ben).size() == 1);
+      fixture.remove(room, users.get(1));
+      publish(ann, room, "\"name\":\"heart\",\"data\":1");
+      await().until(() -> seen(ann).contains("heart=1"));
+      publish(ben, room, "\"name\":\"heart\",\"data\":2");
+      sees(ben, "watchers=2", "not_found heart");
+    }
+  }
+
+  private static Change bot(Right... rights) {
+    return new Change(null, null, Set.of(rights), List.of());
+  }
+
+  @Test
+  void shouldHoldABotToTheRightsOfTheMoment() throws IOException {
+    Bots.Added deploy =
+        fixture
+            .bots
+            .add(
+                "deploy" + fixture.ids.incrementAndGet(),
+                "Deploy",
+                bot(Right.READ, Right.WRITE),
+                Actor.OPERATOR)
+            .orElseThrow();
+    UserId user = deploy.bot().userId();
+    RoomId room = fixture.group(List.of(user));
+    try (RawConnection bot = fixture.open()) {
+      bot.hello(deploy.token(), "program");
+      watch(bot, room);
+      publish(bot, room, "\"name\":\"step\",\"data\":1");
+      sees(bot, "watchers=1", "step=1");
+
+      fixture.bots.change(user, bot(Right.READ), Actor.OPERATOR);
+      fixture.revocations.refresh();
+      publish(bot, room, "\"name\":\"step\",\"data\":2");
+      await().until(() -> seen(bot).contains("not_allowed step"));
+      bot.send(GatewayFixture.send(room, "done"));
+      await().until(() -> seen(bot).contains("bad_request "));
+
+      fixture.bots.change(user, bot(Right.WRITE), Actor.OPERATOR);
+      fixture.revocations.refresh();
+      fixture.tick();
+      await().until(bot::isClosed);
+    }
+  }
+
+  @Test
+  void shouldHoldAConnectionToItsRate() throws IOException {
+    UserId user = fixture.user();
+    RoomId room = fixture.group(List.of(user));
+    try (RawConnection ann = fixture.connect(user)) {
+      watch(ann, room);
+      for (int i = 0; i < 200; i++) {
+        publish(ann, room, "\"name\":\"n\",\"data\":" + i);
+      }
+      await().until(() -> seen(ann).contains("rate_limited n"));
+      await().until(() -> seen(ann).size() == 201);
+      assertThat(seen(ann)).containsSubsequence("n=0", "n=1", "n=48", "n=49");
+    }
+  }
+
+  private static boolean hasPrice(RawConnection connection, int price) {
+    return seen(connection).stream().anyMatch(text -> text.startsWith("price=[" + price + ","));
+  }
+
+  /** A phone in a tunnel: of what is kept it gets the newest, and is not closed. */
+  @Test
+  void shouldGiveASlowReaderTheNewestOfWhatIsKept() throws IOException {
+    UserId user = fixture.user();
+    RoomId room = fixture.group(List.of(user));
+    String padding = "x".repeat(3_000);
+    try (RawConnection slow = fixture.connect(user);
+        RawConnection quick = fixture.connect(user, "device-2")) {
+      watch(quick, room);
+      sees(quick, "watchers=1");
+      watch(slow, room);
+      await().until(() -> seen(slow).size() == 1);
+      slow.pauseReading();
+      int last = 2_000;
+      fixture.live.publish(
+          IntStream.rangeClosed(1, last)
+              .mapToObj(
+                  i ->
+                      EventFrames.event(
+                          room,
+                          "price",
+                          ("[" + i + ",\"" + padding + "\"]").getBytes(StandardCharsets.UTF_8),
+                          Keep.LAST,
+                          null,
+                          null,
+                          Instant.now()))
+              .toList());
+      await().until(() -> hasPrice(quick, last));
+      slow.resumeReading();
+      await().until(() -> hasPrice(slow, last));
+      assertThat(seen(slow)).hasSizeLessThan(last / 4);
+      assertThat(slow.isClosed()).isFalse();
+    }
+  }
+}

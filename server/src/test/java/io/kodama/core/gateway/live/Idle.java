@@ -1,0 +1,71 @@
+package io.kodama.core.gateway.live;
+
+import io.kodama.core.gateway.socket.SocketWriter;
+import io.kodama.core.protocol.ClientFrame;
+import io.kodama.core.protocol.ErrorCode;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** A connection to which nothing else is written. */
+record Idle(EmbeddedChannel channel, SocketWriter writer) implements Outlet {
+
+  Idle(EmbeddedChannel channel) {
+    this(channel, new SocketWriter(channel));
+  }
+
+  /** When its loop wrote a message: long ago. */
+  static long lastWriteNanos() {
+    return System.nanoTime() - TimeUnit.HOURS.toNanos(1);
+  }
+
+  /** What it was told since it was asked last, after all rounds. */
+  String written() {
+    for (int round = 0; round < 10; round++) {
+      channel.runPendingTasks();
+      channel.advanceTimeBy(1, TimeUnit.SECONDS);
+    }
+    channel.flush();
+    StringBuilder all = new StringBuilder();
+    for (ByteBuf part = channel.readOutbound(); part != null; part = channel.readOutbound()) {
+      all.append(part.toString(StandardCharsets.ISO_8859_1));
+      part.release();
+    }
+    return all.toString();
+  }
+
+  @Override
+  public boolean isFree() {
+    return true;
+  }
+
+  @Override
+  public String sessionId() {
+    return "here:1";
+  }
+
+  @Override
+  public UserId userId() {
+    return new UserId(1);
+  }
+
+  @Override
+  public boolean isMember(RoomId roomId) {
+    return true;
+  }
+
+  @Override
+  public void refuse(
+      ClientFrame.Live frame,
+      String about,
+      ErrorCode code,
+      String message,
+      @Nullable Duration retryAfter) {
+    throw new AssertionError(message);
+  }
+}

@@ -1,0 +1,226 @@
+package io.kodama.core.ingest.rabbit;
+
+import static io.kodama.core.ingest.Drafts.ROOM;
+import static io.kodama.core.ingest.Drafts.draft;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.Seeds;
+import io.kodama.core.ingest.Drafts;
+import io.kodama.core.ingest.rabbit.FrameCodec.Decoded;
+import io.kodama.model.Button;
+import io.kodama.model.Draft;
+import io.kodama.model.FileId;
+import io.kodama.model.Placement;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class FrameCodecTest {
+
+  @Test
+  void shouldReadWhatItWrote() {
+    Seeds.each(
+        random -> {
+          List<Draft> drafts = someDrafts(random);
+          assertThat(FrameCodec.decode(frame(drafts))).isEqualTo(new Decoded.Drafts(drafts));
+        });
+  }
+
+  @Test
+  void shouldReadNothingFromAFrameThatIsCutShort() {
+    Seeds.each(
+        random -> {
+          List<Draft> drafts = someDrafts(random);
+          byte[] frame = frame(drafts);
+          byte[] part = Arrays.copyOf(frame, random.nextInt(frame.length));
+
+          Decoded decoded = FrameCodec.decode(part);
+
+          if (decoded instanceof Decoded.Drafts(List<Draft> read)) {
+            assertThat(read).isEqualTo(drafts.subList(0, read.size()));
+            assertThat(part).isEqualTo(frame(read));
+          }
+        });
+  }
+
+  @Test
+  void shouldNeverThrow() {
+    Seeds.each(
+        random -> {
+          byte[] frame = new byte[random.nextInt(300)];
+          random.nextBytes(frame);
+          if (random.nextBoolean() && frame.length > 0) {
+            frame[0] = FrameCodec.VERSION;
+          }
+          assertThat(FrameCodec.decode(frame)).isNotNull();
+        });
+  }
+
+  @Test
+  void shouldNeverThrowWhateverByteOfAFrameIsWrong() {
+    Seeds.each(
+        random -> {
+          byte[] frame = frame(someDrafts(random));
+          for (int i = 0; i < 10; i++) {
+            byte[] damaged = frame.clone();
+            damaged[random.nextInt(frame.length)] = (byte) random.nextInt();
+            assertThat(FrameCodec.decode(damaged)).isNotNull();
+          }
+        });
+  }
+
+  @Test
+  void shouldNotReadAnotherVersion() {
+    byte[] frame = frame(Drafts.drafts(ROOM, 0, 3));
+    frame[0] = 2;
+    assertThat(FrameCodec.decode(frame)).isEqualTo(new Decoded.Unreadable("unknown version 2"));
+  }
+
+  /** Servers of other versions, and frames in the queues, hold to these very bytes. */
+  @Test
+  void shouldKeepItsForm() {
+    Draft withOrigin =
+        new Draft(
+            new RoomId(1),
+            new UserId(2),
+            UUID.fromString("00000000-0000-0003-0000-000000000004"),
+            "text",
+            "木",
+            Instant.ofEpochMilli(5),
+            new Draft.Origin("g", 6));
+    byte[] frame =
+        HexFormat.of()
+            .parseHex(
+                "01" // version
+                    + "3c" // length
+                    + "0000000000000001" // room
+                    + "0000000000000002" // user
+                    + "00000000000000030000000000000004" // client id
+                    + "0000000000000005" // accepted at
+                    + "0474657874" // type
+                    + "03e69ca8" // content
+                    + "01" // origin: gateway, connection
+                    + "0167"
+                    + "0000000000000006");
+
+    assertThat(frame(List.of(withOrigin))).isEqualTo(frame);
+    assertThat(FrameCodec.decode(frame)).isEqualTo(new Decoded.Drafts(List.of(withOrigin)));
+  }
+
+  /** The version before reads a draft up to its origin: it takes this one for a plain message. */
+  @Test
+  void shouldSayBehindTheOriginWhatAMessageAnswers() {
+    Draft plain = draft(ROOM, 1);
+    Placement placement = new Placement(7L, 258L, true, true);
+    Draft answer =
+        new Draft(
+            plain.roomId(),
+            plain.userId(),
+            plain.clientId(),
+            plain.messageType(),
+            plain.content(),
+            plain.acceptedAt(),
+            plain.origin(),
+            placement);
+    byte[] before = FrameCodec.encode(plain);
+    byte[] added = HexFormat.of().parseHex("0f" + "0000000000000007" + "0000000000000102");
+    byte[] expected = Arrays.copyOf(before, before.length + added.length);
+    expected[0] = (byte) (before[0] + added.length);
+    System.arraycopy(added, 0, expected, before.length, added.length);
+
+    assertThat(FrameCodec.encode(answer)).isEqualTo(expected);
+    assertThat(FrameCodec.decode(frame(List.of(answer))))
+        .isEqualTo(new Decoded.Drafts(List.of(answer)));
+  }
+
+  @Test
+  void shouldIgnoreWhatALaterServerAddsToADraft() {
+    byte[] draft = FrameCodec.encode(draft(ROOM, 1));
+    byte[] extended = Arrays.copyOf(draft, draft.length + 3);
+    extended[0] = (byte) (draft[0] + 3);
+    byte[] frame = FrameCodec.frame(List.of(extended, FrameCodec.encode(draft(ROOM, 2))));
+
+    assertThat(FrameCodec.decode(frame))
+        .isEqualTo(new Decoded.Drafts(List.of(draft(ROOM, 1), draft(ROOM, 2))));
+  }
+
+  /** A server that knows no buttons reads what stands before them. */
+  @Test
+  void shouldSayLastWhichButtonsAMessageHas() {
+    Draft plain = draft(ROOM, 1);
+    Draft pressable =
+        new Draft(
+            plain.roomId(),
+            plain.userId(),
+            plain.clientId(),
+            plain.messageType(),
+            plain.content(),
+            plain.acceptedAt(),
+            plain.origin(),
+            Placement.PLAIN,
+            List.of(),
+            List.of(new Button("a", "木", Button.Style.DANGER)));
+    byte[] before = FrameCodec.encode(plain);
+    byte[] added = HexFormat.of().parseHex("20" + "01" + "02" + "0161" + "03e69ca8");
+    byte[] expected = Arrays.copyOf(before, before.length + added.length);
+    expected[0] = (byte) (before[0] + added.length);
+    System.arraycopy(added, 0, expected, before.length, added.length);
+
+    assertThat(FrameCodec.encode(pressable)).isEqualTo(expected);
+  }
+
+  private static List<Draft> someDrafts(Random random) {
+    return Stream.generate(() -> someDraft(random)).limit(random.nextInt(1, 11)).toList();
+  }
+
+  private static Draft someDraft(Random random) {
+    return new Draft(
+        new RoomId(random.nextLong(1, Long.MAX_VALUE)),
+        new UserId(random.nextLong(1, Long.MAX_VALUE)),
+        new UUID(random.nextLong(), random.nextLong()),
+        someText(random),
+        someText(random),
+        Instant.ofEpochMilli(random.nextLong()),
+        random.nextInt(3) == 0 ? null : new Draft.Origin(someText(random), random.nextLong()),
+        random.nextBoolean() ? Placement.PLAIN : somePlacement(random),
+        random.nextBoolean() ? List.of() : List.of(new FileId(random.nextLong(1, Long.MAX_VALUE))),
+        random.nextBoolean() ? List.of() : List.of(someButton(random), someButton(random)));
+  }
+
+  private static Button someButton(Random random) {
+    return new Button(
+        someText(random),
+        someText(random),
+        random.nextBoolean()
+            ? null
+            : random.nextBoolean() ? Button.Style.PRIMARY : Button.Style.DANGER);
+  }
+
+  private static Placement somePlacement(Random random) {
+    return new Placement(
+        random.nextBoolean() ? null : random.nextLong(),
+        random.nextBoolean() ? null : random.nextLong(),
+        random.nextBoolean(),
+        random.nextBoolean());
+  }
+
+  /** Of one to four bytes a character, often empty. */
+  private static String someText(Random random) {
+    List<String> characters = List.of("a", "é", "木", "😀", "\u0000", "\n");
+    return Stream.generate(() -> characters.get(random.nextInt(characters.size())))
+        .limit(random.nextInt(5) == 0 ? 0 : random.nextInt(300))
+        .collect(Collectors.joining());
+  }
+
+  private static byte[] frame(List<Draft> drafts) {
+    return FrameCodec.frame(drafts.stream().map(FrameCodec::encode).toList());
+  }
+}

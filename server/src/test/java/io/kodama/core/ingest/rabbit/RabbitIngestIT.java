@@ -1,0 +1,396 @@
+package io.kodama.core.ingest.rabbit;
+
+import static io.kodama.core.ingest.Drafts.draft;
+import static io.kodama.core.ingest.Drafts.drafts;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.rabbitmq.client.GetResponse;
+import io.kodama.core.ingest.Drafts;
+import io.kodama.core.ingest.IngestBatch;
+import io.kodama.core.ingest.IngestBatch.Refused;
+import io.kodama.core.ingest.IngestContractTest;
+import io.kodama.core.ingest.IngestLog;
+import io.kodama.core.ingest.IngestSource;
+import io.kodama.core.ingest.PartitionReader;
+import io.kodama.core.ingest.Receipt;
+import io.kodama.model.Draft;
+import io.kodama.model.Refusal;
+import io.kodama.model.RoomId;
+import io.kodama.platform.config.IngestConfig;
+import io.kodama.platform.telemetry.Metrics;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+@Requires(Program.RABBITMQ)
+class RabbitIngestIT extends IngestContractTest {
+
+  /** A thread of the other adapter, which another test class of this JVM may hold open. */
+  private static final String OF_THE_MEMORY_LOG = "ingest-timeouts";
+
+  private static final int PREFETCH = 64;
+
+  private final TestBroker broker = TestBroker.shared();
+  private Metrics metrics;
+  private RabbitIngestLog log;
+  private final List<Refused> told = new CopyOnWriteArrayList<>();
+
+  @BeforeEach
+  void connect() throws Exception {
+    broker.empty(PARTITIONS);
+
+    metrics = new Metrics();
+    log = connect(CONFIG, metrics);
+  }
+
+  @AfterEach
+  void close() {
+    broker.node().resume();
+    log.close();
+    metrics.close();
+  }
+
+  @Override
+  protected IngestLog log() {
+    return log;
+  }
+
+  @Override
+  protected IngestSource source() {
+    return log;
+  }
+
+  @Override
+  protected void reopen(IngestConfig config) {
+    log.close();
+    log = connect(config, metrics());
+  }
+
+  @Override
+  protected void stall() {
+    broker.node().pause();
+  }
+
+  @Test
+  void shouldBeDurableBeforeAnybodyReads() {
+    var receipts = append(drafts(ROOM, 0, 500));
+    assertThat(receipts).allSatisfy(receipt -> assertThat(join(receipt)).isEqualTo(durable()));
+    assertThat(log.isReady()).isTrue();
+  }
+
+  @Test
+  void shouldTakeWholeFramesUpToABound() throws Exception {
+    append(drafts(ROOM, 0, 900)).forEach(IngestContractTest::join);
+    try (PartitionReader reader = log.open(0)) {
+      int taken = 0;
+      while (taken < 900) {
+        IngestBatch batch = takeSome(reader, 50);
+        assertThat(batch.drafts()).hasSizeLessThan(50 + CONFIG.frameDrafts());
+        taken += batch.drafts().size();
+        batch.settle(List.of());
+      }
+    }
+  }
+
+  @Test
+  void shouldParkWhatTheStoreRefusesAndTellItsSender() throws Exception {
+    append(drafts(ROOM, 0, 4)).forEach(IngestContractTest::join);
+    Refused unstorable = new Refused(draft(ROOM, 1), Refusal.UNSTORABLE, "bad byte");
+    Refused notMember = new Refused(draft(ROOM, 2), Refusal.NOT_MEMBER, "not a member");
+    try (PartitionReader reader = log.open(0)) {
+      settle(reader, 4, List.of(unstorable, notMember));
+    }
+    assertThat(told).containsExactly(unstorable, notMember);
+    assertThat(broker.dead())
+        .singleElement()
+        .satisfies(
+            dead -> {
+              assertThat(FrameCodec.decode(dead.getBody()))
+                  .isEqualTo(new FrameCodec.Decoded.Drafts(List.of(draft(ROOM, 1))));
+              assertThat(header(dead, "reason")).isEqualTo("UNSTORABLE");
+              assertThat(header(dead, "detail")).isEqualTo("bad byte");
+              assertThat(header(dead, "queue")).isEqualTo("kodama.ingest.0");
+              assertThat(header(dead, "room_id")).isEqualTo(ROOM.toString());
+              assertThat(header(dead, "client_id")).isEqualTo(draft(ROOM, 1).clientId().toString());
+            });
+    assertThat(metrics.scrape()).contains("kodama_messages_parked_total 1.0");
+    assertNothingLeft();
+  }
+
+  @Test
+  void shouldSettleWhenASenderCannotBeTold() throws Exception {
+    log.close();
+    log =
+        RabbitIngestLog.connect(
+            List.of(broker.uri()),
+            CONFIG,
+            PREFETCH,
+            "test",
+            _ -> {
+              throw new IllegalStateException("nobody there");
+            },
+            metrics());
+    append(drafts(ROOM, 0, 2)).forEach(IngestContractTest::join);
+    try (PartitionReader reader = log.open(0)) {
+      settle(reader, 2, List.of(new Refused(draft(ROOM, 0), Refusal.NOT_MEMBER, "")));
+    }
+    assertNothingLeft();
+  }
+
+  @Test
+  void shouldParkAFrameThatItCannotReadAndGoOn() throws Exception {
+    byte[] fromTheFuture = {99, 1, 2, 3};
+    append(drafts(ROOM, 0, 1)).forEach(IngestContractTest::join);
+    broker.publish("kodama.ingest.0", fromTheFuture);
+    append(drafts(ROOM, 1, 2)).forEach(IngestContractTest::join);
+
+    try (PartitionReader reader = log.open(0)) {
+      assertThat(takeAndSettle(reader, 2)).isEqualTo(drafts(ROOM, 0, 2));
+    }
+    assertThat(broker.dead())
+        .singleElement()
+        .satisfies(
+            dead -> {
+              assertThat(dead.getBody()).isEqualTo(fromTheFuture);
+              assertThat(header(dead, "reason")).isEqualTo("UNREADABLE");
+              assertThat(header(dead, "detail")).isEqualTo("unknown version 99");
+            });
+    assertNothingLeft();
+  }
+
+  @Test
+  void shouldParkAnUnreadableFrameThatComesAlone() throws Exception {
+    broker.publish("kodama.ingest.0", new byte[] {FrameCodec.VERSION, 50, 1});
+    try (PartitionReader reader = log.open(0)) {
+      await()
+          .pollInSameThread()
+          .until(
+              () -> {
+                assertThat(reader.take(10, Duration.ZERO).drafts()).isEmpty();
+                return metrics.scrape().contains("kodama_messages_parked_total 1.0");
+              });
+      assertThat(broker.dead()).hasSize(1);
+    }
+    assertNothingLeft();
+  }
+
+  @Test
+  void shouldRefuseToSettleOutOfOrderOrTwice() throws Exception {
+    append(drafts(ROOM, 0, 1)).forEach(IngestContractTest::join);
+    append(drafts(ROOM, 1, 2)).forEach(IngestContractTest::join);
+    try (PartitionReader reader = log.open(0)) {
+      IngestBatch first = takeSome(reader, 1);
+      IngestBatch second = takeSome(reader, 1);
+      assertThatThrownBy(() -> second.settle(List.of())).isInstanceOf(IllegalStateException.class);
+      first.settle(List.of());
+      assertThatThrownBy(() -> first.settle(List.of())).isInstanceOf(IllegalStateException.class);
+      second.settle(List.of());
+    }
+    assertNothingLeft();
+  }
+
+  @Test
+  void shouldRecoverWhenTheWindowWasFull() throws Exception {
+    stall();
+    var receipts = append(drafts(ROOM, 0, WINDOW + 1));
+    assertThat(receipts.getLast()).isCompleted();
+    broker.node().resume();
+
+    assertThat(receipts.subList(0, WINDOW))
+        .allSatisfy(receipt -> assertThat(join(receipt)).isEqualTo(durable()));
+    assertThat(join(append(drafts(ROOM, WINDOW, WINDOW + 1)).getFirst())).isEqualTo(durable());
+  }
+
+  @Test
+  void shouldNotCallDurableWhatReachesNoQueue() throws Exception {
+    join(append(drafts(ROOM, 0, 1)).getFirst());
+    broker.call(channel -> channel.queueDelete("kodama.ingest.0"));
+
+    var receipts = append(drafts(ROOM, 1, 4));
+
+    assertThat(receipts).allSatisfy(receipt -> assertThat(join(receipt)).isEqualTo(durable()));
+    try (PartitionReader reader = log.open(0)) {
+      assertThat(takeAndSettle(reader, 3)).isEqualTo(drafts(ROOM, 1, 4));
+    }
+  }
+
+  @Test
+  void shouldRefuseToStartWithAnotherNumberOfPartitions() {
+    IngestConfig other =
+        new IngestConfig(3, WINDOW, 1 << 20, 100, 64 * 1024, Duration.ofSeconds(2));
+    assertThatThrownBy(() -> connect(other, metrics()))
+        .isInstanceOf(UnusableBrokerException.class)
+        .hasMessageContaining("ingest.partitions is 3 here")
+        .hasMessageContaining("made with 2");
+  }
+
+  @Test
+  void shouldRefuseAWrongPasswordAtOnceAndNotTellIt() {
+    String wrong = broker.uri().replace("kodama:kodama@", "kodama:sesame@");
+    assertThatThrownBy(() -> connect(List.of(wrong)))
+        .isInstanceOf(UnusableBrokerException.class)
+        .message()
+        .contains("refuses the user")
+        .doesNotContain("sesame");
+  }
+
+  @Test
+  void shouldRefuseAnAddressThatIsNoneAndNotTellIt() {
+    assertThatThrownBy(() -> connect(List.of("amqp://kodama:sesame@:x")))
+        .isInstanceOf(UnusableBrokerException.class)
+        .message()
+        .contains("rabbit.urls")
+        .doesNotContain("sesame");
+  }
+
+  @Test
+  void shouldTryTheNextNodeWhenOneIsAway() {
+    RabbitIngestLog other = connect(List.of("amqp://kodama:kodama@127.0.0.1:1", broker.uri()));
+    assertThat(other.isReady()).isTrue();
+    other.close();
+  }
+
+  @Test
+  void shouldLetAReaderFinishAfterClosing() throws Exception {
+    append(drafts(ROOM, 0, 3)).forEach(IngestContractTest::join);
+    try (PartitionReader reader = log.open(0)) {
+      IngestBatch batch = takeSome(reader, 10);
+      log.close();
+      batch.settle(List.of(new Refused(batch.drafts().getFirst(), Refusal.UNSTORABLE, "bad byte")));
+      int left = 3 - batch.drafts().size();
+      if (left > 0) {
+        takeAndSettle(reader, left);
+      }
+    }
+    assertThat(broker.dead()).hasSize(1);
+    assertThatThrownBy(() -> log.open(0))
+        .isInstanceOf(io.kodama.core.ingest.ReaderClosedException.class);
+    log = connect(CONFIG, metrics());
+    assertNothingLeft();
+  }
+
+  @Test
+  void shouldLeaveNoThreadBehind() throws Exception {
+    append(drafts(ROOM, 0, 3)).forEach(IngestContractTest::join);
+    try (PartitionReader reader = log.open(0)) {
+      takeAndSettle(reader, 3);
+    }
+    log.close();
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(Thread.getAllStackTraces().keySet())
+                    .extracting(Thread::getName)
+                    .noneMatch(
+                        name ->
+                            (name.startsWith("ingest-") && !name.equals(OF_THE_MEMORY_LOG))
+                                || name.startsWith("rabbit-")
+                                || name.startsWith("AMQP")));
+  }
+
+  @Test
+  void shouldMeasureWhatWaits() throws Exception {
+    append(drafts(ROOM, 0, 3)).forEach(IngestContractTest::join);
+    append(drafts(Drafts.roomOf(1, PARTITIONS), 3, 4)).forEach(IngestContractTest::join);
+
+    // A log samples the queue depth when it connects, and then every two seconds.
+    try (Metrics sampled = new Metrics();
+        RabbitIngestLog _ = connect(CONFIG, sampled)) {
+      await()
+          .untilAsserted(
+              () -> assertThat(gauge(sampled, "kodama_ingest_queue_frames")).isBetween(2.0, 4.0));
+    }
+    try (PartitionReader reader = log.open(0)) {
+      takeAll(reader, 3);
+      assertThat(gauge("kodama_ingest_queue_drafts")).isEqualTo(3.0);
+      assertThat(gauge("kodama_ingest_queue_age_seconds")).isGreaterThanOrEqualTo(0.0);
+    }
+    assertThat(gauge("kodama_ingest_queue_drafts")).isZero();
+    assertThat(gauge("kodama_ingest_window_drafts")).isZero();
+    // A draft is counted after its receipt has completed.
+    await().untilAsserted(() -> assertThat(gauge("kodama_messages_accepted_total")).isEqualTo(4.0));
+  }
+
+  @Test
+  void shouldSpreadManyThreadsOverThePartitions() throws Exception {
+    List<RoomId> rooms = List.of(ROOM, Drafts.roomOf(1, PARTITIONS), new RoomId(4711));
+    List<CompletableFuture<Receipt>> receipts = new CopyOnWriteArrayList<>();
+    List<Thread> threads =
+        rooms.stream()
+            .map(
+                room ->
+                    Thread.ofVirtual().start(() -> receipts.addAll(append(drafts(room, 0, 300)))))
+            .toList();
+    for (Thread thread : threads) {
+      thread.join();
+    }
+    assertThat(receipts).allSatisfy(receipt -> assertThat(join(receipt)).isEqualTo(durable()));
+    try (PartitionReader zero = log.open(0);
+        PartitionReader one = log.open(1)) {
+      int atZero = rooms.stream().mapToInt(r -> partition(r) == 0 ? 300 : 0).sum();
+      List<Draft> read = new CopyOnWriteArrayList<>(takeAndSettle(zero, atZero));
+      read.addAll(takeAndSettle(one, 900 - atZero));
+      for (RoomId room : rooms) {
+        assertThat(read.stream().filter(draft -> draft.roomId().equals(room)))
+            .containsExactlyElementsOf(drafts(room, 0, 300));
+      }
+    }
+  }
+
+  private static int partition(RoomId room) {
+    return io.kodama.core.ingest.Partitions.of(room, PARTITIONS);
+  }
+
+  private RabbitIngestLog connect(IngestConfig config, Metrics into) {
+    return RabbitIngestLog.connect(
+        List.of(broker.uri()), config, PREFETCH, "test", told::add, into);
+  }
+
+  private RabbitIngestLog connect(List<String> urls) {
+    return RabbitIngestLog.connect(urls, CONFIG, PREFETCH, "test", told::add, metrics());
+  }
+
+  /** Gauges belong to one log each. */
+  private Metrics metrics() {
+    metrics.close();
+    metrics = new Metrics();
+    return metrics;
+  }
+
+  private static void settle(PartitionReader reader, int drafts, List<Refused> refused)
+      throws InterruptedException {
+    int taken = 0;
+    while (taken < drafts) {
+      IngestBatch batch = takeSome(reader, drafts);
+      taken += batch.drafts().size();
+      batch.settle(refused.stream().filter(r -> batch.drafts().contains(r.draft())).toList());
+    }
+  }
+
+  private double gauge(String name) {
+    return gauge(metrics, name);
+  }
+
+  private static double gauge(Metrics metrics, String name) {
+    return metrics
+        .scrape()
+        .lines()
+        .filter(line -> line.startsWith(name + " "))
+        .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static String header(GetResponse message, String name) {
+    return String.valueOf(message.getProps().getHeaders().get(name));
+  }
+}

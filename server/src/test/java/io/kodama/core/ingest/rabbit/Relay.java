@@ -1,0 +1,130 @@
+package io.kodama.core.ingest.rabbit;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** The network between a client and the broker, which can fail. */
+final class Relay implements AutoCloseable {
+
+  /** The payload size, class ID and method ID of an AMQP basic.ack frame. */
+  private static final String ACK = "\0\0\0\r\0<\0P";
+
+  /** The same for basic.nack. */
+  private static final String NACK = "\0\0\0\r\0<\0x";
+
+  private final AtomicInteger droppedConfirms = new AtomicInteger();
+  private volatile boolean rejected;
+  private final ServerSocket server;
+  private final int target;
+  private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+  private volatile boolean deaf;
+
+  Relay(int target) throws IOException {
+    this.target = target;
+    server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    Thread.ofVirtual().start(this::accept);
+  }
+
+  /** The same address, through this relay. */
+  String via(String uri) {
+    return uri.replace(":" + target, ":" + server.getLocalPort());
+  }
+
+  /** Breaks every connection. */
+  void cut() {
+    sockets.forEach(Relay::closeQuietly);
+    sockets.clear();
+  }
+
+  /** From now on what the broker answers is lost, until {@link #cut}. */
+  void loseAnswers() {
+    deaf = true;
+  }
+
+  /** Returns the number of dropped reads that contained a publisher confirm. */
+  int droppedConfirms() {
+    return droppedConfirms.get();
+  }
+
+  /** Returns whether the broker has rejected a published frame. */
+  boolean hasSeenRejection() {
+    return rejected;
+  }
+
+  /** Answers arrive again on new connections. */
+  void restore() {
+    cut();
+    deaf = false;
+  }
+
+  @Override
+  public void close() {
+    closeQuietly(server);
+    cut();
+  }
+
+  private void accept() {
+    try {
+      while (true) {
+        connect(server.accept());
+      }
+    } catch (IOException e) {
+      cut(); // closed
+    }
+  }
+
+  private void connect(Socket client) throws IOException {
+    try {
+      Socket broker = new Socket(InetAddress.getLoopbackAddress(), target);
+      client.setTcpNoDelay(true);
+      broker.setTcpNoDelay(true);
+      sockets.add(client);
+      sockets.add(broker);
+      Thread.ofVirtual().start(() -> copy(client, broker, false));
+      Thread.ofVirtual().start(() -> copy(broker, client, true));
+    } catch (IOException e) {
+      client.close(); // the broker is away
+    }
+  }
+
+  private void copy(Socket from, Socket to, boolean answers) {
+    byte[] buffer = new byte[64 * 1024];
+    try (from;
+        to) {
+      InputStream in = from.getInputStream();
+      OutputStream out = to.getOutputStream();
+      for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
+        String answer = answers ? new String(buffer, 0, n, StandardCharsets.ISO_8859_1) : "";
+        if (answer.contains(NACK)) {
+          rejected = true;
+        }
+        if (!answers || !deaf) {
+          out.write(buffer, 0, n);
+        } else if (answer.contains(ACK)) {
+          droppedConfirms.incrementAndGet();
+        }
+      }
+    } catch (IOException e) {
+      closeQuietly(to); // as is the other one
+    }
+  }
+
+  private static void closeQuietly(AutoCloseable closeable) {
+    try {
+      closeable.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (Exception e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

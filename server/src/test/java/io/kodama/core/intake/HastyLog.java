@@ -1,0 +1,66 @@
+package io.kodama.core.intake;
+
+import io.kodama.core.ingest.IngestLog;
+import io.kodama.core.ingest.Receipt;
+import io.kodama.model.Draft;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A log that acks after a millisecond, before anything is stored, as a broker does, with a store
+ * behind it that takes one draft in a few.
+ */
+public final class HastyLog implements IngestLog {
+
+  private static final long PAUSE_MILLIS = 5;
+  private static final Executor SOON = CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS);
+
+  private final IngestLog behind;
+  private final BlockingQueue<Draft> queue = new LinkedBlockingQueue<>();
+  private final Thread thread;
+
+  public HastyLog(IngestLog behind) {
+    this.behind = behind;
+    this.thread = Thread.ofVirtual().name("slow-store").start(this::run);
+  }
+
+  public int waiting() {
+    return queue.size();
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        behind.append(queue.take()).toCompletableFuture().join();
+        Thread.sleep(PAUSE_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      // Closed.
+    }
+  }
+
+  @Override
+  public CompletionStage<Receipt> append(Draft draft) {
+    queue.add(draft);
+    return CompletableFuture.supplyAsync(Receipt.Durable::new, SOON);
+  }
+
+  @Override
+  public int partitions() {
+    return behind.partitions();
+  }
+
+  @Override
+  public boolean isReady() {
+    return true;
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}

@@ -1,0 +1,115 @@
+package io.kodama.core.intake;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.model.MessageKey;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class QueueDelayTest {
+
+  private static final RoomId ROOM = new RoomId(7);
+  private static final UserId USER = new UserId(1);
+  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final long TICK = Duration.ofMillis(10).toNanos();
+
+  private long nanos = 42;
+  private final QueueDelay delay = new QueueDelay(1, LIMIT, Duration.ofSeconds(1), () -> nanos);
+
+  /** What was let in and is not stored yet, oldest first. */
+  private final Deque<UUID> queue = new ArrayDeque<>();
+
+  private int refused;
+
+  private boolean send() {
+    UUID clientId = UUID.randomUUID();
+    boolean isAdmitted = delay.admits(new MessageKey(ROOM, USER, clientId));
+    if (isAdmitted) {
+      queue.addLast(clientId);
+    } else {
+      refused++;
+    }
+    return isAdmitted;
+  }
+
+  private void store() {
+    if (!queue.isEmpty()) {
+      arrive(queue.removeFirst());
+    }
+  }
+
+  private void arrive(UUID clientId) {
+    delay.arrived(new MessageKey(ROOM, USER, clientId));
+  }
+
+  /** Ten seconds, a hundred turns each. */
+  private void run(Duration time, int sent, int stored) {
+    for (long left = time.toNanos(); left > 0; left -= TICK) {
+      nanos += TICK;
+      for (int i = 0; i < sent; i++) {
+        send();
+      }
+      for (int i = 0; i < stored; i++) {
+        store();
+      }
+    }
+  }
+
+  @Test
+  void shouldAdmitEverythingWhileTheStoreKeepsUp() {
+    run(Duration.ofMinutes(1), 4, 4);
+
+    assertThat(refused).isZero();
+  }
+
+  @Test
+  void shouldKeepTheQueueShortWhenFourTimesAsMuchComesAsIsStored() {
+    run(Duration.ofMinutes(1), 4, 1);
+    int most = 0;
+    for (int i = 0; i < 60; i++) {
+      run(Duration.ofSeconds(1), 4, 1);
+      most = Math.max(most, queue.size());
+    }
+
+    int storedInLimit = (int) (LIMIT.toNanos() / TICK);
+    assertThat(most).as("longest queue").isLessThan(5 * storedInLimit);
+    assertThat(refused).as("refused").isPositive();
+  }
+
+  @Test
+  void shouldAdmitEverythingAgainSoonAfterTooMuch() {
+    run(Duration.ofMinutes(1), 4, 1);
+    run(LIMIT.multipliedBy(5), 0, 1);
+    refused = 0;
+
+    run(Duration.ofSeconds(10), 1, 1);
+
+    assertThat(refused).isZero();
+  }
+
+  @Test
+  void shouldAdmitWhileTheStoreIsAwayAndTellsNothing() {
+    run(Duration.ofSeconds(5), 1, 1);
+
+    run(Duration.ofMinutes(10), 1, 0);
+
+    assertThat(refused).isZero();
+  }
+
+  @Test
+  void shouldNotMindADraftThatNeverComesBack() {
+    assertThat(send()).isTrue();
+    queue.clear(); // whoever sent it has left, and nobody else here is in the room
+    nanos += LIMIT.multipliedBy(3).toNanos();
+    arrive(UUID.randomUUID()); // from another gateway
+
+    for (int i = 0; i < 5; i++) {
+      assertThat(send()).as("draft %d", i).isTrue();
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package io.kodama.core.intake;
+
+import io.kodama.core.ingest.IngestLog;
+import io.kodama.core.ingest.Receipt;
+import io.kodama.model.Draft;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/** An ingest log of one partition that answers as it is told. */
+public record StubLog(Function<Draft, CompletionStage<Receipt>> answer) implements IngestLog {
+
+  @Override
+  public CompletionStage<Receipt> append(Draft draft) {
+    return answer.apply(draft);
+  }
+
+  @Override
+  public int partitions() {
+    return 1;
+  }
+
+  @Override
+  public boolean isReady() {
+    return true;
+  }
+
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.core.presence;
+
+import org.jspecify.annotations.NullMarked;

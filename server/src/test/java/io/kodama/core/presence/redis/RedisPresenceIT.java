@@ -1,0 +1,647 @@
+package io.kodama.core.presence.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.kodama.core.presence.Presence;
+import io.kodama.core.presence.Presence.Connected;
+import io.kodama.core.presence.Presence.Session;
+import io.kodama.core.presence.Presence.Status;
+import io.kodama.core.presence.PresenceContractTest;
+import io.kodama.local.RedisServer;
+import io.kodama.model.DeviceId;
+import io.kodama.model.UserId;
+import io.kodama.platform.config.PresenceConfig;
+import io.kodama.platform.redis.LuaScript;
+import io.kodama.platform.redis.ManualTime;
+import io.kodama.platform.redis.RedisClients;
+import io.kodama.platform.redis.RedisDeadlines;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
+import io.lettuce.core.Range;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutionException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Requires(Program.REDIS)
+class RedisPresenceIT extends PresenceContractTest {
+
+  /** How long after a data loss a process waits before it compares the watched states. */
+  private static final Duration SETTLING = Duration.ofSeconds(3);
+
+  private static RedisServer server;
+  private final ManualTime time = new ManualTime();
+  private final RedisClients observer;
+  private final List<Node> nodes = new ArrayList<>();
+
+  /** A process as far as presence goes. */
+  private record Node(RedisClients redis, RedisPresence presence) {
+
+    void close() {
+      presence.close();
+      redis.close();
+    }
+
+    /** Falls silent, as a process that is killed. */
+    void die() {
+      redis.close();
+    }
+  }
+
+  RedisPresenceIT() {
+    server.start();
+    observer = time.connect(server.uri());
+    observer.send(commands -> commands.flushall()).join();
+  }
+
+  @BeforeAll
+  static void startRedis(@TempDir Path folder) {
+    server = RedisServer.temporary(folder);
+  }
+
+  @AfterAll
+  static void stopRedis() {
+    server.close();
+  }
+
+  @AfterEach
+  void stop() {
+    nodes.forEach(Node::close);
+    observer.close();
+  }
+
+  @Override
+  protected Presence open(PresenceConfig config, int maxDevices) {
+    return node(config, maxDevices).presence();
+  }
+
+  @Override
+  protected void advance(Duration elapsed) {
+    time.advance(elapsed);
+  }
+
+  @Override
+  protected void elapse(Duration elapsed) {
+    beat();
+    RedisDeadlines.elapse(observer, Keys.ONLINE, elapsed);
+    beat();
+  }
+
+  @Override
+  protected void awaitStore() {
+    time.awaitReplies();
+  }
+
+  private void beat() {
+    time.awaitReplies();
+    time.runOnce();
+    time.awaitReplies();
+  }
+
+  /** Lets one lease period elapse. Only running processes renew their lease meanwhile. */
+  private void elapseLease() {
+    for (int half = 0; half < 2; half++) {
+      RedisDeadlines.elapse(observer, Keys.LEASES, LEASE.dividedBy(2));
+      beat();
+    }
+  }
+
+  /** Ends grace periods, also those that begin meanwhile, until the condition holds. */
+  private void endGraceUntil(Callable<Boolean> condition) {
+    eventually(
+        () -> {
+          elapse(GRACE);
+          return condition.call();
+        });
+  }
+
+  private Node node(PresenceConfig config, int maxDevices) {
+    return node(time, config, maxDevices);
+  }
+
+  private Node node(ManualTime clock, PresenceConfig config, int maxDevices) {
+    RedisClients redis = clock.connect(server.uri());
+    Node node =
+        new Node(redis, new RedisPresence(redis, config, maxDevices, InstantSource.system()));
+    nodes.add(node);
+    clock.awaitReplies();
+    return node;
+  }
+
+  private Node node() {
+    return node(new PresenceConfig(LEASE, GRACE), MAX_DEVICES);
+  }
+
+  private static Session at(String gateway, UserId user, String device, long connection) {
+    return new Session(user, new DeviceId(device), gateway, connection);
+  }
+
+  @Test
+  void shouldMoveADeviceBetweenGateways() {
+    RedisPresence one = node().presence();
+    RedisPresence two = node().presence();
+    RedisPresence watcher = node().presence();
+    Changes changes = watching(watcher, ALICE);
+    Session before = at("g-1", ALICE, "phone", 7);
+    Session after = at("g-2", ALICE, "phone", 7);
+    get(one.connect(before));
+    changes.await(true);
+
+    assertThat(get(two.connect(after))).isEqualTo(new Connected.Live(before));
+    one.disconnect(before);
+    awaitStore();
+    assertThat(keys("kodama:presence:lease:*")).as("one has none left").hasSize(1);
+
+    elapse(GRACE.multipliedBy(2));
+    changes.awaitPending();
+    assertThat(status(watcher, ALICE).online()).isTrue();
+    assertThat(changes.all()).hasSize(1);
+    two.disconnect(after);
+    elapse(GRACE);
+    changes.await(false);
+  }
+
+  @Test
+  void shouldCountDevicesOfAllGatewaysButNotOfADeadOne() {
+    PresenceConfig config = new PresenceConfig(LEASE, GRACE);
+    Node one = node(config, 2);
+    RedisPresence two = node(config, 2).presence();
+    get(one.presence().connect(at("g-1", ALICE, "phone", 1)));
+    get(two.connect(at("g-2", ALICE, "laptop", 1)));
+    assertThat(get(two.connect(at("g-2", ALICE, "tablet", 2))))
+        .isEqualTo(new Connected.TooManyDevices(2));
+
+    one.die();
+    elapseLease();
+
+    assertThat(get(two.connect(at("g-2", ALICE, "tablet", 3)))).isEqualTo(live());
+  }
+
+  @Test
+  void shouldNotNameTheSessionOfADeadGatewayAsReplaced() {
+    PresenceConfig config = new PresenceConfig(LEASE, GRACE);
+    Node one = node(config, 1);
+    RedisPresence two = node(config, 1).presence();
+    get(one.presence().connect(at("g-1", ALICE, "phone", 1)));
+    get(one.presence().connect(at("g-1", BOB, "phone", 2)));
+    get(two.connect(at("g-2", CAROL, "phone", 1)));
+
+    one.die();
+    elapseLease();
+
+    eventually(() -> leases() == 1);
+    assertThat(get(two.connect(at("g-2", ALICE, "phone", 3)))).isEqualTo(live());
+    assertThat(status(two, BOB).online()).as("within the grace").isTrue();
+  }
+
+  @Test
+  void shouldMakeTheUsersOfADeadGatewayOffline() {
+    PresenceConfig config = new PresenceConfig(LEASE, GRACE);
+    Node dying = node(config, MAX_DEVICES);
+    RedisPresence living = node(config, MAX_DEVICES).presence();
+    List<UserId> users = LongStream.range(1, 1001).mapToObj(UserId::new).toList();
+    connectAll(dying.presence(), "g-1", users);
+    get(living.connect(at("g-2", BOB, "phone", 1)));
+    get(living.connect(at("g-2", new UserId(1), "laptop", 1)));
+    Changes changes = watching(living, users.toArray(UserId[]::new));
+    assertThat(get(living.onlineUsers())).isEqualTo(1001);
+
+    dying.die();
+    elapseLease();
+    time.runUntil(() -> leases() == 1);
+    elapse(GRACE);
+
+    eventually(() -> changes.all().size() == 999);
+    assertThat(changes.all())
+        .allSatisfy(change -> assertThat(change.online()).isFalse())
+        .allSatisfy(change -> assertThat(change.lastSeen()).isNotNull());
+    assertThat(changes.of(new UserId(1))).as("has another device").isEmpty();
+    assertThat(get(living.onlineUsers())).isEqualTo(2);
+    eventually(() -> leases() == 1);
+    assertThat(keys("kodama:presence:user:*")).hasSize(2);
+    assertThat(keys("kodama:presence:lease:*")).hasSize(1);
+  }
+
+  @Test
+  void shouldMakeAUserOfflineThoughTheGatewayThatSawTheEndIsGone() {
+    Node one = node();
+    RedisPresence two = node().presence();
+    Changes changes = watching(two, ALICE);
+    get(one.presence().connect(at("g-1", ALICE, "phone", 1)));
+    changes.await(true);
+
+    one.presence().disconnect(at("g-1", ALICE, "phone", 1));
+    one.close();
+
+    elapse(GRACE);
+    changes.await(false);
+  }
+
+  @Test
+  void shouldLeaveSessionsToTheirGraceWhenClosed() {
+    Node one = node();
+    RedisPresence two = node().presence();
+    get(one.presence().connect(at("g-1", ALICE, "phone", 1)));
+    Changes changes = watching(two, ALICE);
+
+    one.presence().close();
+
+    assertThat(status(two, ALICE).online()).isTrue();
+    elapse(GRACE);
+    changes.await(false);
+  }
+
+  @Test
+  void shouldRegisterAnewWhenItsLeaseEnded() {
+    Node one = node();
+    RedisPresence two = node().presence();
+    get(one.presence().connect(at("g-1", ALICE, "phone", 1)));
+    get(one.presence().connect(at("g-1", ALICE, "laptop", 2)));
+    get(two.connect(at("g-2", BOB, "phone", 1)));
+    Changes changes = watching(two, ALICE, BOB);
+    String before = lease(ALICE, "phone");
+
+    observer.send(commands -> commands.zadd(Keys.LEASES, 1, bytes(before))).join();
+
+    time.runUntil(() -> !List.of("", before).contains(lease(ALICE, "laptop")));
+    eventually(() -> leases() == 2);
+    assertThat(lease(ALICE, "phone")).isEqualTo(lease(ALICE, "laptop"));
+    elapse(GRACE);
+    assertThat(status(two, ALICE).online()).isTrue();
+    assertThat(get(two.onlineUsers())).isEqualTo(2);
+    changes.awaitPending();
+    assertThat(changes.of(BOB)).isEmpty();
+    assertThat(keys("kodama:presence:lease:*")).hasSize(2);
+  }
+
+  @Test
+  void shouldForgetTheLastSeenTimesOfThoseGoneLongest() {
+    for (int i = 1; i <= 9; i++) {
+      double score = i;
+      byte[] user = bytes("10" + i);
+      observer.send(c -> c.zadd(Keys.SEEN, score, user)).join();
+    }
+
+    observer
+        .run(
+            LuaScript.named("presence_beat"),
+            List.of(Keys.LEASES, Keys.ONLINE, Keys.SEEN),
+            List.of("none", 1000, 1000, 5, 6))
+        .join();
+
+    assertThat(observer.send(c -> c.zrange(Keys.SEEN, 0, -1)).join())
+        .extracting(RedisClients::text)
+        .containsExactly("104", "105", "106", "107", "108", "109");
+  }
+
+  @Test
+  void shouldForgetNobodyWhenRedisForgetsEverything() {
+    ManualTime timeOfOne = new ManualTime();
+    RedisPresence one = node(timeOfOne, new PresenceConfig(LEASE, GRACE), MAX_DEVICES).presence();
+    RedisPresence two = node().presence();
+    List<UserId> users = LongStream.range(1, 1001).mapToObj(UserId::new).toList();
+    connectAll(one, "g-1", users);
+    get(two.connect(at("g-2", ALICE, "phone", 1)));
+    get(two.connect(at("g-2", BOB, "phone", 2)));
+    Changes changes = watching(two, with(users, ALICE, BOB, CAROL));
+    two.disconnect(at("g-2", BOB, "phone", 2));
+    // Handles the announcements of the connects, so that none is pending during the loss.
+    changes.awaitPending();
+
+    observer.send(commands -> commands.flushall()).join();
+
+    // The watcher detects the loss first. The other process registers just before the comparison.
+    // The counts include the marker user.
+    time.runUntil(() -> get(two.onlineUsers()) == 2);
+    time.advance(SETTLING.minusMillis(1));
+    awaitStore();
+    timeOfOne.runUntil(() -> get(two.onlineUsers()) == 1002);
+    changes.await(false);
+    assertThat(changes.all()).as("nobody else blinks").isEqualTo(changes.of(BOB));
+    elapse(GRACE);
+    changes.awaitPending();
+    assertThat(changes.all()).hasSize(1);
+    assertThat(get(one.connect(at("g-1", ALICE, "phone", 9))))
+        .isEqualTo(new Connected.Live(at("g-2", ALICE, "phone", 1)));
+  }
+
+  @Test
+  void shouldGoOnAfterARestartOfRedis() {
+    RedisPresence one = node().presence();
+    RedisPresence two = node().presence();
+    Session staying = at("g-1", ALICE, "phone", 1);
+    Session leaving = at("g-1", BOB, "phone", 2);
+    Session coming = at("g-1", CAROL, "phone", 3);
+    get(one.connect(staying));
+    get(one.connect(leaving));
+    Changes changes = watching(two, ALICE, BOB, CAROL);
+
+    UserId dave = new UserId(44);
+    changes.awaitPending();
+
+    time.whileKilled(
+        server,
+        () -> {
+          assertThat(get(one.connect(coming))).isEqualTo(live());
+          assertThat(get(one.connect(at("g-1", ALICE, "phone", 4))))
+              .as("what this process knows")
+              .isEqualTo(new Connected.Live(staying));
+          one.disconnect(leaving);
+
+          get(two.watch(List.of(dave)));
+          get(one.connect(at("g-1", dave, "phone", 5)));
+          assertThat(two.statuses(List.of(ALICE)).toCompletableFuture())
+              .failsWithin(Duration.ofSeconds(60))
+              .withThrowableOfType(ExecutionException.class);
+          assertThat(two.isReady()).isFalse();
+        });
+
+    // Three users and the marker.
+    time.runUntil(() -> get(two.onlineUsers()) == 4);
+    await()
+        .untilAsserted(
+            () -> {
+              advance(COALESCED);
+              assertThat(changes.of(CAROL)).extracting(Status::online).containsExactly(true);
+              assertThat(changes.of(BOB)).extracting(Status::online).containsExactly(false);
+              assertThat(changes.of(dave)).extracting(Status::online).endsWith(true);
+            });
+    assertThat(changes.of(ALICE)).as("does not blink").isEmpty();
+    eventually(two::isReady);
+    one.disconnect(at("g-1", ALICE, "phone", 4));
+    endGraceUntil(() -> !changes.of(ALICE).isEmpty());
+    assertThat(changes.of(ALICE)).extracting(Status::online).containsExactly(false);
+  }
+
+  @Test
+  void shouldCompleteWhenRedisStandsStill() {
+    RedisPresence presence = node().presence();
+    get(presence.connect(at("g-1", ALICE, "phone", 1)));
+    get(presence.connect(at("g-1", CAROL, "phone", 3)));
+    String before = lease(CAROL, "phone");
+    List<CompletionStage<?>> stages = new ArrayList<>();
+
+    time.whilePaused(
+        server,
+        () -> {
+          CompletionStage<Connected> connecting = presence.connect(at("g-1", BOB, "phone", 2));
+          stages.add(presence.statuses(List.of(ALICE)));
+          stages.add(presence.onlineUsers());
+          presence.disconnect(at("g-1", ALICE, "phone", 1));
+          assertThat(get(presence.watch(List.of(CAROL, BOB)))).isNull();
+          assertThat(get(connecting)).isEqualTo(live());
+          assertThat(stages)
+              .allSatisfy(
+                  stage ->
+                      assertThat(stage.toCompletableFuture())
+                          .failsWithin(Duration.ofSeconds(60))
+                          .withThrowableOfType(ExecutionException.class));
+        });
+
+    endGraceUntil(() -> status(presence, BOB).online() && !status(presence, ALICE).online());
+    eventually(
+        () -> !lease(CAROL, "phone").equals(before) && keys("kodama:presence:lease:*").size() == 1);
+    assertThat(lease(CAROL, "phone"))
+        .as("what may have been missed is registered anew")
+        .isNotEqualTo(before)
+        .isEqualTo(lease(BOB, "phone"));
+  }
+
+  @Test
+  void shouldLetTheDeviceStayWhereItWasConnectedLast() {
+    RedisPresence one = node().presence();
+    RedisPresence two = node().presence();
+    Session first = at("g-1", ALICE, "phone", 1);
+    Session second = at("g-2", ALICE, "phone", 2);
+    get(one.connect(first));
+
+    time.whileKilled(server, () -> get(two.connect(second)));
+
+    time.runUntil(() -> unexpiredLeases() == 2);
+    elapse(GRACE);
+    assertThat(holder(ALICE, "phone")).endsWith(" g-2");
+    one.disconnect(first);
+    assertThat(get(two.connect(at("g-2", ALICE, "phone", 3))))
+        .isEqualTo(new Connected.Live(second));
+  }
+
+  /** Devices come and go in two processes while Redis forgets scripts, leases or everything. */
+  @Test
+  void shouldEndUpWithTheTruthWhateverRedisForgot() {
+    PresenceConfig config = new PresenceConfig(LEASE, Duration.ZERO);
+    List<RedisPresence> gateways =
+        List.of(node(config, 100).presence(), node(config, 100).presence());
+    Map<String, Session> truth = new TreeMap<>();
+    Random random = new Random(42);
+    for (int round = 0; round < 6; round++) {
+      comeAndGo(gateways, truth, random, 4000);
+      switch (round % 3) {
+        case 0 -> observer.send(commands -> commands.flushall()).join();
+        case 1 -> observer.send(commands -> commands.del(Keys.LEASES)).join();
+        default -> observer.send(commands -> commands.scriptFlush()).join();
+      }
+      for (int step = 0; step < 25; step++) {
+        advance(Duration.ofMillis(50));
+        comeAndGo(gateways, truth, random, 20);
+      }
+
+      Map<String, String> expected = new TreeMap<>();
+      truth.forEach((device, s) -> expected.put(device, s.connectionId() + " " + s.gatewayId()));
+      ManualTime.repeatUntil(
+          () -> advance(Duration.ofMinutes(1)), () -> registered().equals(expected));
+      long users = truth.values().stream().map(Session::userId).distinct().count();
+      eventually(() -> get(gateways.getFirst().onlineUsers()) == users);
+    }
+    eventually(() -> leases() == 2 && keys("kodama:presence:lease:*").size() == 2);
+  }
+
+  private void comeAndGo(
+      List<RedisPresence> gateways, Map<String, Session> truth, Random random, int times) {
+    CompletionStage<Connected> last = gateways.getFirst().connect(at("g-0", BOB, "d", times));
+    truth.put(BOB + " d", at("g-0", BOB, "d", times));
+    for (int i = 0; i < times; i++) {
+      int gateway = random.nextInt(2);
+      Session session =
+          at(
+              "g-" + gateway,
+              new UserId(1 + random.nextInt(2000)),
+              "g" + gateway + "-d" + random.nextInt(2),
+              random.nextLong(Long.MAX_VALUE));
+      String device = session.userId() + " " + session.deviceId();
+      Session connected = truth.remove(device);
+      if (connected == null || random.nextInt(4) == 0) {
+        truth.put(device, session);
+        last = gateways.get(gateway).connect(session);
+      } else {
+        gateways.get(gateway).disconnect(connected);
+      }
+    }
+    get(last);
+  }
+
+  /** What Redis holds: user and device, and the connection and gateway they are at. */
+  private Map<String, String> registered() {
+    Map<String, String> sessions = new ConcurrentSkipListMap<>();
+    CompletableFuture<?>[] asked =
+        keys("kodama:presence:user:*").stream()
+            .map(
+                key ->
+                    observer
+                        .send(commands -> commands.hgetall(key))
+                        .thenAccept(
+                            held ->
+                                held.forEach(
+                                    (device, session) ->
+                                        sessions.put(
+                                            key.substring(key.lastIndexOf(':') + 1) + " " + device,
+                                            RedisClients.text(session)
+                                                .replaceAll("^\\d+ (\\d+) \\w+ ", "$1 ")))))
+            .toArray(CompletableFuture[]::new);
+    get(CompletableFuture.allOf(asked));
+    return sessions;
+  }
+
+  @Test
+  void shouldKeepTwentyThousandSessionsWithAFewCommands() {
+    RedisPresence presence = node().presence();
+    connectTwentyThousand(presence);
+    awaitStore();
+
+    // Six seconds of beats, during which two lease periods elapse.
+    int seconds = 6;
+    int beats = 5 * seconds;
+    long commands = 0;
+    for (int i = 0; i < beats; i++) {
+      RedisDeadlines.elapse(observer, Keys.LEASES, LEASE.multipliedBy(2).dividedBy(beats));
+      long before = fact("stats", "total_commands_processed");
+      advance(Duration.ofSeconds(seconds).dividedBy(beats));
+      assertThat(get(presence.onlineUsers())).isEqualTo(20_000);
+      // Minus the two commands of this test.
+      commands += fact("stats", "total_commands_processed") - before - 2;
+    }
+
+    assertThat(presence.isReady()).isTrue();
+    assertThat(commands / seconds)
+        .as("commands each second, scripts' own among them")
+        .isLessThan(50);
+
+    observer.send(c -> c.flushall()).join();
+    time.runUntil(() -> get(presence.onlineUsers()) == 20_000);
+  }
+
+  /**
+   * With a long lease: one that runs out on a busy machine leaves its users among the last seen.
+   */
+  @Test
+  void shouldKeepASessionInSixHundredBytes() {
+    RedisPresence presence = node().presence();
+    long before = dataBytes();
+
+    connectTwentyThousand(presence);
+
+    // Redis gives back a table that grew in its own time.
+    await("bytes a user").until(() -> (dataBytes() - before) / 20_000, each -> each < 600);
+  }
+
+  /** Without the buffers of connections and the log of slow commands, which grow with the load. */
+  private long dataBytes() {
+    observer.send(commands -> commands.slowlogReset()).join();
+    return fact("memory", "used_memory") - fact("memory", "mem_clients_normal");
+  }
+
+  private void connectTwentyThousand(Presence presence) {
+    List<UserId> users =
+        LongStream.range(0, 20_000)
+            .mapToObj(i -> new UserId(400_000_000_000_000_000L + (i << 12)))
+            .toList();
+    connectAll(presence, "kodama-1-0123456789ab", users);
+    eventually(() -> get(presence.onlineUsers()) == 20_000 && leases() == 1);
+  }
+
+  @Test
+  void shouldFindAChangeThatNobodyAnnounced() {
+    PresenceConfig config = new PresenceConfig(LEASE, GRACE);
+    Changes changes = watching(node(config, MAX_DEVICES).presence(), ALICE, BOB);
+
+    observer
+        .send(commands -> commands.zadd(Keys.ONLINE, Double.MAX_VALUE, bytes(ALICE.toString())))
+        .join();
+    advance(LEASE);
+
+    changes.await(true);
+    assertThat(changes.all()).hasSize(1);
+  }
+
+  private void connectAll(Presence presence, String gateway, List<UserId> users) {
+    CompletableFuture<?>[] connecting =
+        users.stream()
+            .map(user -> presence.connect(at(gateway, user, "phone", user.value())))
+            .map(CompletionStage::toCompletableFuture)
+            .toArray(CompletableFuture[]::new);
+    get(CompletableFuture.allOf(connecting));
+  }
+
+  private static UserId[] with(List<UserId> users, UserId... more) {
+    List<UserId> all = new ArrayList<>(users);
+    all.addAll(List.of(more));
+    return all.toArray(UserId[]::new);
+  }
+
+  private long unexpiredLeases() {
+    long soon = System.currentTimeMillis() + LEASE.toMillis() / 2;
+    return observer.send(c -> c.zcount(Keys.LEASES, Range.create(soon, Long.MAX_VALUE))).join();
+  }
+
+  private long leases() {
+    return observer.send(commands -> commands.zcard(Keys.LEASES)).join();
+  }
+
+  private List<String> keys(String pattern) {
+    return observer.send(commands -> commands.keys(pattern)).join();
+  }
+
+  /** The lease that a session hangs on. */
+  private String lease(UserId user, String device) {
+    Matcher session = Pattern.compile("\\d+ \\d+ (\\w+) .+").matcher(holder(user, device));
+    return session.matches() ? session.group(1) : "";
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(StandardCharsets.US_ASCII);
+  }
+
+  private String holder(UserId user, String device) {
+    byte[] held =
+        observer
+            .send(commands -> commands.hget(Keys.sessions(user), device))
+            .exceptionally(away -> null)
+            .join();
+    return held == null ? "" : RedisClients.text(held);
+  }
+
+  private long fact(String section, String name) {
+    String facts = observer.send(commands -> commands.info(section)).join();
+    Matcher value = Pattern.compile(name + ":(\\d+)").matcher(facts);
+    assertThat(value).matches(Matcher::find);
+    return Long.parseLong(value.group(1));
+  }
+}

@@ -1,0 +1,110 @@
+package io.kodama.core.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+import io.kodama.Seeds;
+import io.kodama.core.protocol.ServerFrames.Subject;
+import io.kodama.model.RoomId;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class ClientFrameParserTest {
+
+  private static ClientFrame parse(String frame) {
+    return ClientFrameParser.parse(frame.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Whatever comes is a frame or malformed, never an exception. */
+  @Test
+  void shouldNeverThrow() {
+    Seeds.each(
+        random -> {
+          byte[] frame = new byte[random.nextInt(200)];
+          random.nextBytes(frame);
+          assertThatNoException().isThrownBy(() -> ClientFrameParser.parse(frame));
+        });
+  }
+
+  @Test
+  void shouldNeverThrowForAnyTextInAField() {
+    Seeds.each(
+        random -> {
+          String quoted = anyText(random).replace("\\", "\\\\").replace("\"", "\\\"");
+          assertThatNoException()
+              .isThrownBy(
+                  () ->
+                      parse("{\"type\":\"sync\",\"after_seq\":0,\"room_id\":\"" + quoted + "\"}"));
+        });
+  }
+
+  /** Any UTF-16 code units, controls and lone surrogates among them. */
+  private static String anyText(Random random) {
+    return random
+        .ints(random.nextInt(100), 0, Character.MAX_VALUE + 1)
+        .map(unit -> random.nextInt(4) == 0 ? unit % 128 : unit)
+        .collect(
+            StringBuilder::new, (text, unit) -> text.append((char) unit), StringBuilder::append)
+        .toString();
+  }
+
+  @Test
+  void shouldRefuseARoomIdThatCannotBeWrittenBack() {
+    for (String bad : List.of("\\ud800", "x\\udc00", "\\u0000")) {
+      ClientFrame frame = parse("{\"type\":\"sync\",\"after_seq\":0,\"room_id\":\"" + bad + "\"}");
+      assertThat(frame).as(bad).isInstanceOf(ClientFrame.Malformed.class);
+    }
+  }
+
+  @Test
+  void shouldKeepTheRoomIdOfASyncAsItWasSentForTheAnswer() {
+    ClientFrame frame = parse("{\"type\":\"sync\",\"after_seq\":0,\"room_id\":\"007\"}");
+
+    assertThat(frame)
+        .isInstanceOfSatisfying(
+            ClientFrame.Sync.class,
+            sync -> {
+              assertThat(sync.roomId()).isEmpty();
+              byte[] answer =
+                  ServerFrames.error(
+                      ErrorCode.NOT_MEMBER, "text", new Subject(null, sync.roomText()), null);
+              assertThat(new String(answer, StandardCharsets.UTF_8))
+                  .contains("\"room_id\":\"007\"");
+            });
+  }
+
+  @Test
+  void shouldReadWhatItKnowsAndIgnoreTheRest() {
+    assertThat(
+            parse(
+                "{\"type\":\"read\",\"room_id\":\"5\",\"seq\":3,\"x\":{\"y\":[1,{}]},\"z\":null}"))
+        .isEqualTo(new ClientFrame.Read(Optional.of(new RoomId(5)), 3));
+  }
+
+  @Test
+  void shouldRefuseWhatIsNoFrame() {
+    for (String bad :
+        List.of(
+            "",
+            "{",
+            "[]",
+            "null",
+            "{} {}",
+            "{\"type\":\"ping\",\"type\":\"ping\"}",
+            "{\"type\":\"dance\"}",
+            "{\"type\":1}",
+            "{\"type\":\"read\",\"room_id\":\"5\",\"seq\":-1}",
+            "{\"type\":\"read\",\"room_id\":\"5\",\"seq\":\"1\"}",
+            "{\"type\":\"read\",\"room_id\":5,\"seq\":1}",
+            "{\"type\":\"read\",\"room_id\":\"5\",\"seq\":99999999999999999999}",
+            "{\"type\":\"typing\",\"room_id\":\"5\",\"is_typing\":1}",
+            "{\"type\":\"sync\",\"room_id\":\"5\",\"after_seq\":0,\"limit\":201}",
+            "{\"type\":\"watch_presence\",\"user_ids\":[1]}",
+            "{\"x\":" + "[".repeat(100) + "]".repeat(100) + "}")) {
+      assertThat(parse(bad)).as(bad).isInstanceOf(ClientFrame.Malformed.class);
+    }
+  }
+}

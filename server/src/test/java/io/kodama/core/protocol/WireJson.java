@@ -1,0 +1,163 @@
+package io.kodama.core.protocol;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.PropertyAccessor;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.ser.std.StdSerializer;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import io.kodama.core.live.Keep;
+import io.kodama.model.DeviceId;
+import io.kodama.model.FileId;
+import io.kodama.model.MessageId;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The server's values as JSON by the names of their components, to hold its codec against. A new
+ * field needs nothing here.
+ */
+final class WireJson {
+
+  private static final JsonMapper JSON =
+      JsonMapper.builder()
+          .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
+          .visibility(PropertyAccessor.FIELD, Visibility.ANY)
+          .visibility(PropertyAccessor.GETTER, Visibility.NONE)
+          .visibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
+          .addModule(values())
+          .build();
+
+  private WireJson() {}
+
+  private static SimpleModule values() {
+    SimpleModule module = new SimpleModule();
+    for (Class<?> id : List.of(RoomId.class, UserId.class, DeviceId.class, FileId.class)) {
+      module.addSerializer(id, ToStringSerializer.instance);
+    }
+    return module
+        .addSerializer(new OptionalWriter())
+        .addSerializer(new RawWriter())
+        .addSerializer(new KeepWriter())
+        .addDeserializer(
+            RoomId.class, new TextReader<>(RoomId.class, id -> RoomId.parse(id).orElseThrow()))
+        .addDeserializer(
+            UserId.class, new TextReader<>(UserId.class, id -> UserId.parse(id).orElseThrow()))
+        .addDeserializer(
+            MessageId.class,
+            new TextReader<>(MessageId.class, id -> MessageId.parse(id).orElseThrow()))
+        .addDeserializer(DeviceId.class, new TextReader<>(DeviceId.class, DeviceId::new))
+        .addDeserializer(Instant.class, new TextReader<>(Instant.class, Instant::parse));
+  }
+
+  private static final class TextReader<T> extends StdDeserializer<T> {
+
+    private static final long serialVersionUID = 1L;
+
+    private final transient Function<String, T> reader;
+
+    TextReader(Class<T> type, Function<String, T> reader) {
+      super(type);
+      this.reader = reader;
+    }
+
+    @Override
+    public T deserialize(JsonParser in, DeserializationContext context) throws IOException {
+      return reader.apply(in.getText());
+    }
+  }
+
+  private static final class RawWriter extends StdSerializer<RawJson> {
+
+    private static final long serialVersionUID = 1L;
+
+    RawWriter() {
+      super(RawJson.class);
+    }
+
+    @Override
+    public void serialize(RawJson value, JsonGenerator out, SerializerProvider provider)
+        throws IOException {
+      out.writeRawValue(new String(value.bytes(), StandardCharsets.UTF_8));
+    }
+  }
+
+  private static final class KeepWriter extends StdSerializer<Keep> {
+
+    private static final long serialVersionUID = 1L;
+
+    KeepWriter() {
+      super(Keep.class);
+    }
+
+    @Override
+    public void serialize(Keep value, JsonGenerator out, SerializerProvider provider)
+        throws IOException {
+      out.writeString(value == Keep.NO ? null : value.wire());
+    }
+  }
+
+  private static final class OptionalWriter extends StdSerializer<Optional<?>> {
+
+    private static final long serialVersionUID = 1L;
+
+    OptionalWriter() {
+      super(Optional.class, false);
+    }
+
+    @Override
+    public void serialize(Optional<?> value, JsonGenerator out, SerializerProvider provider)
+        throws IOException {
+      provider.defaultSerializeValue(value.orElse(null), out);
+    }
+  }
+
+  /** A value of the server, from its JSON. */
+  static <T> T read(JsonNode json, Class<T> type) throws JsonProcessingException {
+    return JSON.treeToValue(json, type);
+  }
+
+  /** What a client said, with its type, and without what the record keeps for answers only. */
+  static ObjectNode write(ClientFrame frame) throws JsonProcessingException {
+    ObjectNode json = (ObjectNode) JSON.readTree(JSON.writeValueAsString(frame));
+    json.put("type", SnakeCaseStrategy.INSTANCE.translate(frame.getClass().getSimpleName()));
+    json.remove(List.of("client_text", "room_text"));
+    if (json.remove("placement") instanceof ObjectNode placement) {
+      placement.properties().removeIf(field -> field.getValue().equals(BooleanNode.FALSE));
+      json.setAll(placement);
+    }
+    if (frame instanceof ClientFrame.Hello hello) {
+      json.remove("features");
+      hello
+          .features()
+          .forEach(feature -> json.withArrayProperty("features").add(feature.wireName()));
+    }
+    json.properties()
+        .removeIf(
+            field ->
+                (field.getValue().isNull() && !field.getKey().equals("data"))
+                    || (field.getKey().equals("file_ids") && field.getValue().isEmpty()));
+    return json;
+  }
+}

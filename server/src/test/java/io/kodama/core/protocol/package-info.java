@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.core.protocol;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,51 @@
+package io.kodama.core.receipts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** What every keeper of receipts must do. */
+public abstract class DeliveryReceiptsContractTest {
+
+  private static final RoomId ROOM = new RoomId(5);
+  private static final RoomId OTHER = new RoomId(6);
+  private static final UserId ANN = new UserId(1);
+  private static final UserId BOB = new UserId(2);
+
+  protected abstract DeliveryReceipts receipts();
+
+  /** Writes the receipts that the implementation has buffered. */
+  protected void flush() {}
+
+  private List<Long> of(RoomId room, UserId... users) {
+    return receipts()
+        .delivered(Map.of(room, List.of(users), new RoomId(7), List.of(ANN)))
+        .toCompletableFuture()
+        .orTimeout(60, TimeUnit.SECONDS)
+        .join()
+        .getOrDefault(room, List.of());
+  }
+
+  @Test
+  void shouldKnowTheFurthestOfWhatAnyDeviceSaid() {
+    receipts().delivered(ROOM, ANN, 4);
+    receipts().delivered(ROOM, ANN, 7);
+    receipts().delivered(ROOM, ANN, 5);
+    receipts().delivered(OTHER, BOB, 1);
+    flush();
+
+    assertThat(of(ROOM, BOB, ANN)).containsExactly(0L, 7L);
+    assertThat(of(OTHER, BOB, ANN)).containsExactly(1L, 0L);
+
+    receipts().delivered(ROOM, ANN, 6);
+    receipts().delivered(OTHER, ANN, 2);
+    flush();
+    assertThat(of(OTHER, ANN)).containsExactly(2L);
+    assertThat(of(ROOM, ANN)).containsExactly(7L);
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.core.receipts.memory;
+
+import org.jspecify.annotations.NullMarked;

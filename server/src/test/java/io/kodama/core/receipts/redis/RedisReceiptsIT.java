@@ -1,0 +1,56 @@
+package io.kodama.core.receipts.redis;
+
+import io.kodama.core.receipts.DeliveryReceipts;
+import io.kodama.core.receipts.DeliveryReceiptsContractTest;
+import io.kodama.local.RedisServer;
+import io.kodama.platform.redis.ManualTime;
+import io.kodama.platform.redis.RedisClients;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+
+@Requires(Program.REDIS)
+class RedisReceiptsIT extends DeliveryReceiptsContractTest {
+
+  private static RedisServer server;
+  private final ManualTime time = new ManualTime();
+  private final RedisClients redis;
+  private final RedisReceipts receipts;
+
+  RedisReceiptsIT() {
+    redis = time.connect(server.uri());
+    receipts = new RedisReceipts(redis);
+  }
+
+  @BeforeAll
+  static void startRedis(@TempDir Path folder) {
+    server = RedisServer.temporary(folder);
+    server.start();
+  }
+
+  @AfterAll
+  static void stopRedis() {
+    server.close();
+  }
+
+  @AfterEach
+  void stop() {
+    receipts.close();
+    redis.close();
+  }
+
+  @Override
+  protected DeliveryReceipts receipts() {
+    return receipts;
+  }
+
+  @Override
+  protected void flush() {
+    time.advance(Duration.ofMillis(200));
+  }
+}

@@ -1,0 +1,94 @@
+package io.kodama.core.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.app.api.ApiFixture;
+import io.kodama.app.api.Reply;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** That pages of an application which embeds chat can call the API, and others cannot. */
+class CrossOriginIT {
+
+  private static final String SHOP = "https://shop.example";
+
+  private final ApiFixture api = ApiFixture.shared();
+
+  private Reply from(String origin, String request, String... headers) {
+    return RawRequest.to(
+            api.client.base(),
+            request
+                + " HTTP/1.1\r\nHost: chat.example:8080\r\nConnection: close\r\nOrigin: "
+                + origin
+                + "\r\n"
+                + String.join("", List.of(headers).stream().map(h -> h + "\r\n").toList())
+                + "\r\n")
+        .reply();
+  }
+
+  private static String header(Reply reply, String name) {
+    return reply.headers().firstValue(name).orElse("none");
+  }
+
+  @Test
+  void shouldLetABrowserAskBeforeItCalls() {
+    for (String path : List.of("/api/v1/rooms", "/api/v1/rooms/1/members/2", "/openapi.yaml")) {
+      Reply leave =
+          from(
+              SHOP,
+              "OPTIONS " + path,
+              "Access-Control-Request-Method: PUT",
+              "Access-Control-Request-Headers: authorization,content-type");
+
+      assertThat(leave.status()).isEqualTo(204);
+      assertThat(leave.body()).isEmpty();
+      assertThat(header(leave, "Access-Control-Allow-Origin")).isEqualTo(SHOP);
+      assertThat(header(leave, "Access-Control-Allow-Methods"))
+          .contains("GET", "POST", "PUT", "PATCH", "DELETE");
+      assertThat(header(leave, "Access-Control-Allow-Headers"))
+          .startsWith("Authorization, Content-Type, ")
+          .contains("Tus-Resumable", "Upload-Length", "Upload-Metadata", "Upload-Offset");
+      assertThat(header(leave, "Vary")).contains("Origin");
+    }
+  }
+
+  @Test
+  void shouldShowThePageEveryAnswerAlsoRefusals() {
+    for (String path : List.of("/openapi.yaml", "/api/v1/users/me", "/api/v1/nothing")) {
+      Reply reply = from(SHOP, "GET " + path);
+      assertThat(header(reply, "Access-Control-Allow-Origin")).as(path).isEqualTo(SHOP);
+      assertThat(header(reply, "Access-Control-Expose-Headers"))
+          .contains("Retry-After", "Location", "Upload-Offset", "Kodama-File-Id");
+    }
+  }
+
+  @Test
+  void shouldLetAllowedPagesSendTheMcpHeaders() {
+    Reply preflight = from(SHOP, "OPTIONS /api/v1/mcp", "Access-Control-Request-Method: POST");
+
+    assertThat(header(preflight, "Access-Control-Allow-Headers"))
+        .contains("MCP-Protocol-Version", "Mcp-Method", "Mcp-Name");
+    assertThat(from(SHOP, "POST /api/v1/mcp", "Content-Length: 0").status()).isEqualTo(401);
+  }
+
+  @Test
+  void shouldRefuseMcpRequestsFromOtherOrigins() {
+    for (String origin : List.of("https://evil.example", "null")) {
+      for (String request : List.of("POST /api/v1/mcp", "POST /api/v1/mcp/", "GET /api/v1/mcp")) {
+        assertThat(from(origin, request, "Content-Length: 0").status()).as(request).isEqualTo(403);
+      }
+    }
+  }
+
+  @Test
+  void shouldGiveNoLeaveToOtherPages() {
+    Reply asked =
+        from("https://evil.example", "OPTIONS /api/v1/rooms", "Access-Control-Request-Method: GET");
+    Reply read = from("https://evil.example", "GET /openapi.yaml");
+
+    assertThat(header(asked, "Access-Control-Allow-Origin")).isEqualTo("none");
+    assertThat(header(read, "Access-Control-Allow-Origin")).isEqualTo("none");
+    assertThat(header(read, "Vary")).contains("Origin");
+    assertThat(from("http://chat.example:8080", "GET /openapi.yaml").status()).isEqualTo(200);
+  }
+}

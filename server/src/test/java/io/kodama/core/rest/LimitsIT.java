@@ -1,0 +1,268 @@
+package io.kodama.core.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.LogLines;
+import io.kodama.app.api.ApiClient;
+import io.kodama.app.api.ApiDescription.Operation;
+import io.kodama.app.api.ApiFixture;
+import io.kodama.app.api.Person;
+import io.kodama.app.api.Reply;
+import io.kodama.core.ingest.Receipt;
+import io.kodama.core.intake.StubLog;
+import io.kodama.model.RoomId;
+import io.kodama.platform.config.Rate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** Too fast, too much at once, and what is behind the API being away. */
+class LimitsIT {
+
+  private static final Rate MANY = Rate.perSecond(1_000_000, 1_000_000);
+
+  private final ApiFixture api = ApiFixture.shared();
+
+  private ApiClient limited(Rate login, Rate rooms, Rate messages) {
+    return api.serve(ApiFixture.settings(login, rooms, messages, 256));
+  }
+
+  /** Signs in, with a token that is none, as fast as can be. */
+  private Reply login(ApiClient client, String address, String username) {
+    return client.exchange(
+        "POST",
+        "/api/v1/auth/login",
+        Map.of("username", username, "password", "wrong"),
+        Map.of("X-Forwarded-For", address));
+  }
+
+  private static void assertLimited(Reply reply, long seconds) {
+    assertThat(reply.status()).isEqualTo(429);
+    assertThat(reply.code()).isEqualTo("rate_limited");
+    assertThat(reply.headers().firstValueAsLong("Retry-After").orElseThrow())
+        .isBetween(1L, seconds);
+  }
+
+  @Test
+  void shouldLimitSignInsFromOneAddress() {
+    ApiClient client = limited(Rate.perMinute(1, 3), MANY, MANY);
+
+    for (int i = 0; i < 3; i++) {
+      assertThat(login(client, "192.0.2.1", api.newName()).status()).isEqualTo(401);
+    }
+
+    assertLimited(login(client, "192.0.2.1", api.newName()), 60);
+    assertThat(login(client, "192.0.2.2", api.newName()).status()).isEqualTo(401);
+  }
+
+  /** What costs is the hash of a password: only those who are let through to it cost one. */
+  @Test
+  void shouldAnswerAThousandSignInsAtOnceForThePriceOfAFew() throws Exception {
+    ApiClient client = limited(Rate.perMinute(1, 5), MANY, MANY);
+    List<Future<Integer>> answers = new ArrayList<>();
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (int i = 0; i < 1000; i++) {
+        String name = api.newName();
+        answers.add(threads.submit(() -> login(client, "192.0.2.7", name).status()));
+      }
+    }
+    Map<Integer, Integer> counts = new TreeMap<>();
+    for (Future<Integer> answer : answers) {
+      counts.merge(answer.get(), 1, Integer::sum);
+    }
+
+    assertThat(counts.keySet()).isSubsetOf(401, 429, 503);
+    assertThat(counts.get(401)).isBetween(1, 7);
+    Person ann = api.person().at(client);
+    assertThat(ann.get("/users/me").status()).as("who is signed in").isEqualTo(200);
+    Map<String, String> signed = Map.of("ticket", "x", "credential", "x");
+    Map<String, String> from = Map.of("X-Forwarded-For", "192.0.2.7");
+    assertThat(client.exchange("POST", "/api/v1/auth/passkeys/sign-in", signed, from).status())
+        .as("other ways count too")
+        .isEqualTo(429);
+  }
+
+  @Test
+  void shouldTakeAnIpv6NetworkForOneAddress() {
+    ApiClient client = limited(Rate.perMinute(1, 2), MANY, MANY);
+
+    assertThat(login(client, "2001:db8:1:2::1", api.newName()).status()).isEqualTo(401);
+    assertThat(login(client, "2001:db8:1:2:ffff::2", api.newName()).status()).isEqualTo(401);
+
+    assertLimited(login(client, "2001:db8:1:2:3:4:5:6", api.newName()), 60);
+    assertThat(login(client, "2001:db8:1:3::1", api.newName()).status()).isEqualTo(401);
+  }
+
+  @Test
+  void shouldLeaveStrangersFewTriesForOneNameInEverySpelling() {
+    ApiClient client = limited(Rate.perMinute(1, 2), MANY, MANY);
+    String name = api.newName();
+
+    assertThat(login(client, "192.0.2.1", name).status()).isEqualTo(401);
+    assertThat(login(client, "192.0.2.2", name.toUpperCase(Locale.ROOT)).status()).isEqualTo(401);
+
+    for (int i = 1; i <= 3; i++) {
+      assertThat(login(client, "198.51.100." + i, name).status()).isEqualTo(401);
+    }
+    assertLimited(login(client, "198.51.100.4", name), 60);
+    assertLimited(login(client, "198.51.100.5", name.toUpperCase(Locale.ROOT)), 60);
+    assertThat(login(client, "198.51.100.6", api.newName()).status()).isEqualTo(401);
+    for (int i = 1; i <= 3; i++) {
+      assertThat(login(client, "2001:db8:5:" + i + "::1", name).status()).isEqualTo(401);
+    }
+    assertLimited(login(client, "2001:db8:5:4::1", name), 60);
+  }
+
+  @Test
+  void shouldNotLetStrangersLockAnybodyOut() {
+    ApiClient client = limited(Rate.perMinute(1, 2), MANY, MANY);
+    Person ann = api.registered();
+    assertThat(signIn(client, "192.0.2.1", ann, "phone").status()).isEqualTo(200);
+    for (String stranger : List.of("198.51.100.1", "203.0.113.1", "203.0.113.2", "203.0.113.3")) {
+      login(client, stranger, ann.username());
+    }
+    assertLimited(login(client, "203.0.113.4", ann.username()), 60);
+
+    assertThat(signIn(client, "192.0.2.1", ann, "new").status()).as("at home").isEqualTo(200);
+    assertThat(signIn(client, "203.0.113.5", ann, "phone").status())
+        .as("with the phone, among the attackers")
+        .isEqualTo(200);
+    assertThat(signIn(client, "192.0.2.200", ann, "newer").status())
+        .as("on a new device in a new place")
+        .isEqualTo(200);
+  }
+
+  @Test
+  void shouldLetAKnownDevicePassWhoseNetworkIsUsedUp() {
+    ApiClient client = limited(Rate.perMinute(1, 2), MANY, MANY);
+    Person ann = api.registered();
+    assertThat(signIn(client, "192.0.2.1", ann, "phone").status()).isEqualTo(200);
+    login(client, "192.0.2.1", api.newName());
+
+    assertLimited(signIn(client, "192.0.2.1", ann, "laptop"), 60);
+    assertThat(signIn(client, "192.0.2.1", ann, "phone").status()).isEqualTo(200);
+    assertThat(signIn(client, "192.0.2.1", ann, "phone").status()).isEqualTo(200);
+    assertLimited(signIn(client, "192.0.2.1", ann, "phone"), 60);
+  }
+
+  private static Reply signIn(ApiClient client, String address, Person person, String device) {
+    return client.exchange(
+        "POST",
+        "/api/v1/auth/login",
+        Map.of("username", person.username(), "password", ApiFixture.PASSWORD, "device_id", device),
+        Map.of("X-Forwarded-For", address));
+  }
+
+  @Test
+  void shouldTellTheLogOnceAMinuteOfWhoIsTooFast() {
+    ApiClient client = limited(Rate.perMinute(1, 1), MANY, MANY);
+    try (LogLines log = new LogLines()) {
+      for (int i = 0; i < 5; i++) {
+        login(client, "192.0.2.77", api.newName());
+      }
+
+      assertThat(log.all())
+          .filteredOn(line -> line.contains("too many sign-ins from 192.0.2.77"))
+          .hasSize(1);
+    }
+  }
+
+  @Test
+  void shouldCountRegistrationsAsSignIns() {
+    ApiClient client = limited(Rate.perMinute(1, 1), MANY, MANY);
+    Map<String, String> account = Map.of("username", api.newName(), "password", "short");
+
+    assertThat(client.call(null, "POST", "/auth/register", account).status()).isEqualTo(422);
+
+    assertLimited(client.call(null, "POST", "/auth/register", account), 60);
+  }
+
+  @Test
+  void shouldNotHoldAnApplicationToTheLimitOfItsAddress() {
+    ApiClient client = limited(Rate.perMinute(1, 1), MANY, MANY);
+
+    for (int i = 0; i < 3; i++) {
+      Map<String, String> account = Map.of("username", api.newName(), "password", "wrong");
+      Reply reply = client.call(ApiFixture.CONFIGURED_KEY, "POST", "/auth/login", account);
+      assertThat(reply.status()).isEqualTo(401);
+    }
+  }
+
+  @Test
+  void shouldLimitTheRoomsAUserMakesButNotComingBackToOne() {
+    ApiClient client = limited(MANY, Rate.perDay(2, 2), MANY);
+    Person ann = api.person().at(client);
+    Person bob = api.person().at(client);
+    Map<String, Object> direct = Map.of("room_type", "direct", "member_ids", List.of(bob.id()));
+
+    assertThat(ann.post("/rooms", direct).status()).isEqualTo(201);
+    for (int i = 0; i < 5; i++) {
+      assertThat(ann.post("/rooms", direct).status()).isEqualTo(200);
+    }
+    assertThat(ann.post("/rooms", Map.of("room_type", "group")).status()).isEqualTo(201);
+
+    assertLimited(ann.post("/rooms", Map.of("room_type", "group")), 43_200);
+    assertThat(ann.post("/rooms", direct).status()).isEqualTo(200);
+    assertThat(bob.post("/rooms", Map.of("room_type", "group")).status()).isEqualTo(201);
+  }
+
+  @Test
+  void shouldLimitMessagesOfAUser() {
+    ApiClient client = limited(MANY, MANY, Rate.perMinute(1, 2));
+    Person ann = api.person().at(client);
+    RoomId room = api.group(ann);
+
+    ApiFixture.say(ann, room, 2);
+
+    assertLimited(ann.post("/rooms/" + room + "/messages", ApiFixture.message("m3")), 60);
+  }
+
+  @Test
+  void shouldRefuseAtOnceWhatIsMoreThanTheServerWorksOn() throws Exception {
+    LinkedBlockingQueue<CompletableFuture<Receipt>> held = new LinkedBlockingQueue<>();
+    ApiClient client =
+        api.serve(
+            ApiFixture.settings(MANY, MANY, MANY, 1),
+            new StubLog(
+                draft -> {
+                  CompletableFuture<Receipt> receipt = new CompletableFuture<>();
+                  held.add(receipt);
+                  return receipt;
+                }));
+    Person ann = api.person().at(client);
+    String path = "/rooms/" + api.group(ann) + "/messages";
+    CompletableFuture<Reply> first =
+        CompletableFuture.supplyAsync(() -> ann.post(path, ApiFixture.message("x")));
+    CompletableFuture<Receipt> receipt = held.poll(60, TimeUnit.SECONDS);
+    assertThat(receipt).isNotNull();
+
+    for (Operation operation : api.description().operations()) {
+      boolean isUpload =
+          operation.name().endsWith("POST " + Api.BASE + "/rooms/{room_id}/files")
+              || operation.name().endsWith("POST " + Api.BASE + "/admin/imports")
+              || (operation.path().contains("/uploads") && api.description().takesBody(operation));
+      if (operation.path().startsWith(Api.BASE) && !isUpload) {
+        Reply refused =
+            client.exchange(
+                operation.method(),
+                operation.path().replaceAll("[{][a-z_]+[}]", "1"),
+                "{}",
+                Map.of());
+        assertThat(refused.status()).as(operation.name()).isEqualTo(503);
+        assertThat(refused.headers().firstValue("Retry-After")).contains("1");
+      }
+    }
+    receipt.complete(new Receipt.Durable());
+    assertThat(first.get(60, TimeUnit.SECONDS).status()).isEqualTo(202);
+    assertThat(ann.get("/users/me").status()).isEqualTo(200);
+  }
+}

@@ -1,0 +1,108 @@
+package io.kodama.core.rest;
+
+import io.kodama.app.api.Reply;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.URI;
+import java.net.http.HttpHeaders;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Bytes to a server as no HTTP client would send them, and what came back. */
+public final class RawRequest implements AutoCloseable {
+
+  private final Socket socket;
+
+  private RawRequest(URI server) throws IOException {
+    socket = new Socket(server.getHost(), server.getPort());
+    socket.setSoTimeout(60_000);
+  }
+
+  public static RawRequest to(URI server, String text) {
+    try {
+      RawRequest request = new RawRequest(server);
+      request.send(text);
+      return request;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  public void send(String text) {
+    try {
+      socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
+      socket.getOutputStream().flush();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Ends the request early and waits until the server has closed the connection. */
+  void abort() throws IOException {
+    socket.shutdownOutput();
+    text();
+  }
+
+  /** Everything that comes until the server closes. */
+  public String text() {
+    ByteArrayOutputStream received = new ByteArrayOutputStream();
+    try {
+      socket.getInputStream().transferTo(received);
+    } catch (SocketException e) {
+      // Reset instead of closed; what came before is there.
+      received.writeBytes("\n(reset)".getBytes(StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return received.toString(StandardCharsets.UTF_8);
+  }
+
+  /** The first lines that come, up to an empty one. */
+  public String head() {
+    StringBuilder head = new StringBuilder();
+    try {
+      while (head.indexOf("\r\n\r\n") < 0) {
+        int next = socket.getInputStream().read();
+        if (next < 0) {
+          break;
+        }
+        head.append((char) next);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return head.toString();
+  }
+
+  /** The one answer of a connection that closes after it. */
+  public Reply reply() {
+    String text = text();
+    close();
+    int bodyAt = text.indexOf("\r\n\r\n");
+    List<String> lines = List.of(text.substring(0, bodyAt).split("\r\n", -1));
+    Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    for (String line : lines.subList(1, lines.size())) {
+      String[] header = line.split(": ?", 2);
+      headers.computeIfAbsent(header[0], name -> new ArrayList<>()).add(header[1]);
+    }
+    return new Reply(
+        Integer.parseInt(lines.getFirst().split(" ", 3)[1]),
+        HttpHeaders.of(headers, (name, value) -> true),
+        text.substring(bodyAt + 4));
+  }
+
+  @Override
+  public void close() {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

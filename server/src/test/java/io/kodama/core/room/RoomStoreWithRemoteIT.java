@@ -1,0 +1,15 @@
+package io.kodama.core.room;
+
+import io.kodama.core.store.MemoryRemoteMessageStore;
+import io.kodama.core.store.postgres.StoreFixture;
+import org.junit.jupiter.api.BeforeAll;
+
+/** What holds of rooms holds where there is a remote store. */
+class RoomStoreWithRemoteIT extends PostgresRoomStoreIT {
+
+  @BeforeAll
+  static void keepMessagesElsewhere() {
+    store.close();
+    store = StoreFixture.withRemote(new MemoryRemoteMessageStore());
+  }
+}

@@ -1,0 +1,337 @@
+package io.kodama.core.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.core.store.RemoteMessageStore.Changed;
+import io.kodama.model.Attachment;
+import io.kodama.model.Button;
+import io.kodama.model.FileId;
+import io.kodama.model.Mention;
+import io.kodama.model.Message;
+import io.kodama.model.MessageId;
+import io.kodama.model.MessageKey;
+import io.kodama.model.Placement;
+import io.kodama.model.Reaction;
+import io.kodama.model.Replies;
+import io.kodama.model.Revision;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** What every remote store promises, one rule a test. */
+public abstract class RemoteMessageStoreContractTest {
+
+  private static final Instant NOW = Instant.parse("2026-05-01T12:00:00.123Z");
+  private static final AtomicLong IDS = new AtomicLong(System.currentTimeMillis());
+
+  private static final UserId ANN = new UserId(1);
+  private static final UserId BOB = new UserId(2);
+
+  /** Who reacted to {@link #withEverything}. */
+  public static final List<GivenReaction> GIVEN =
+      List.of(new GivenReaction(BOB, "👍", 8, true), new GivenReaction(ANN, "承知", 9, false));
+
+  private final RoomId room = new RoomId(IDS.incrementAndGet());
+  private final RoomId other = new RoomId(IDS.incrementAndGet());
+
+  /** One that may hold messages of other rooms. */
+  protected abstract RemoteMessageStore store();
+
+  private static Message message(RoomId room, long seq, String content) {
+    return message(room, seq, ANN, UUID.randomUUID(), content);
+  }
+
+  private static Message message(
+      RoomId room, long seq, UserId user, UUID clientId, String content) {
+    MessageId id = new MessageId(IDS.incrementAndGet());
+    return new Message(room, seq, id, user, clientId, "text", content, NOW.plusMillis(seq));
+  }
+
+  /** The same message in another place. */
+  private static Message moved(Message message, long seq) {
+    return message(message.roomId(), seq, message.userId(), message.clientId(), message.content());
+  }
+
+  private static List<Message> messages(RoomId room, long from, long to) {
+    return LongStream.rangeClosed(from, to).mapToObj(seq -> message(room, seq, "m" + seq)).toList();
+  }
+
+  /** With all that a message can have besides its text. */
+  public static Message withEverything(Message text, long rev) {
+    return text.with(
+            new Placement(1L, 2L, true, true),
+            List.of(new Mention(0, 4, BOB), new Mention(5, 9, null)))
+        .with(
+            List.of(
+                new Attachment(
+                    new FileId(7),
+                    "木 \"1\".png",
+                    "image/png",
+                    900,
+                    new Attachment.Shape(40, 30),
+                    null,
+                    List.of(160, 480)),
+                new Attachment(new FileId(8), "a.ogg", "audio/ogg", 5, null, 1_500L, List.of())))
+        .withButtons(
+            List.of(new Button("ok", "了解", Button.Style.PRIMARY), new Button("no", "No", null)))
+        .with(
+            new Revision(
+                rev,
+                NOW.plusNanos(456_000),
+                NOW.plusSeconds(1),
+                List.of(new Reaction("👍", 1, List.of(BOB))),
+                new Replies(4, 11, NOW, List.of(BOB, ANN))));
+  }
+
+  @Test
+  void shouldKeepAMessageWithAllThatHappenedToIt() {
+    Message whole = withEverything(message(room, 3, "@bob @all"), 9);
+    Message plain = message(room, 4, "plain");
+    MessagePlace place = MessagePlace.of(whole);
+
+    store().put(1, List.of(whole, plain), Map.of(place, GIVEN));
+
+    assertThat(all()).containsExactly(whole, plain);
+    assertThat(store().reactions(List.of(place, MessagePlace.of(plain), new MessagePlace(room, 5))))
+        .isEqualTo(Map.of(place, GIVEN, MessagePlace.of(plain), List.of()));
+  }
+
+  @Test
+  void shouldLeaveNothingOfAnEarlierMessageInItsPlace() {
+    MessagePlace place = new MessagePlace(room, 3);
+    store()
+        .put(
+            1,
+            List.of(withEverything(message(room, 3, "before a backup came back"), 9)),
+            Map.of(place, GIVEN));
+    Message plain = message(room, 3, "plain");
+
+    store().put(2, List.of(plain));
+    assertThat(all()).containsExactly(plain);
+    assertThat(store().reactions(List.of(place))).isEqualTo(Map.of(place, List.of()));
+
+    store().erase(3, List.of(place));
+    assertThat(store().reactions(List.of(place))).isEmpty();
+  }
+
+  @Test
+  void shouldSayWhichMessageHadWhichRevUntilTheRoomIsForgotten() {
+    Message first = message(room, 1, "a");
+    store()
+        .put(
+            1,
+            List.of(
+                first.withRev(10_001),
+                message(room, 2, "b").withRev(10_000),
+                message(room, 3, "c")));
+    store().put(2, List.of(first.withRev(30_002), message(other, 1, "d").withRev(10_002)));
+
+    assertThat(store().changes(room, 0, 30_002))
+        .containsExactly(new Changed(10_000, 2), new Changed(10_001, 1), new Changed(30_002, 1));
+    assertThat(store().changes(room, 10_000, 30_001)).containsExactly(new Changed(10_001, 1));
+    assertThat(store().changes(room, 10_000, 10_000)).isEmpty();
+
+    store().forget(3, room, new RoomHead(3, 30_002));
+    assertThat(store().changes(room, 0, 30_002)).isEmpty();
+  }
+
+  private List<Message> all() {
+    return store().run(room, 1, 1_000);
+  }
+
+  @Test
+  void shouldReadBackWhatWasPut() {
+    Message first = message(room, 1, "こだま 🌲 \\ \" ' { } %s ,\n");
+    Message second = message(room, 2, BOB, UUID.randomUUID(), "x".repeat(4_000));
+    Message elsewhere = message(other, 1, "elsewhere");
+
+    store().put(1, List.of(second, elsewhere, first));
+
+    assertThat(all()).containsExactly(first, second);
+    assertThat(store().run(other, 1, 9)).containsExactly(elsewhere);
+    assertThat(store().run(new RoomId(IDS.incrementAndGet()), 1, 9)).isEmpty();
+  }
+
+  @Test
+  void shouldReadRunsAsAListWouldBeCut() {
+    List<Message> all = messages(room, 1, 60);
+    List<Message> mixed = new ArrayList<>(all);
+    Random random = new Random(20260501);
+    Collections.shuffle(mixed, random);
+    store().put(1, mixed.subList(0, 25));
+    store().put(2, mixed.subList(25, 60));
+
+    for (int i = 0; i < 50; i++) {
+      long from = random.nextLong(1, 64);
+      long to = from + random.nextLong(-1, 20);
+      assertThat(store().run(room, from, to))
+          .isEqualTo(all.stream().filter(m -> m.seq() >= from && m.seq() <= to).toList());
+    }
+  }
+
+  /** However a store divides a long room, nobody notices. */
+  @Test
+  void shouldReadOnInALongRoom() {
+    for (long middle : new long[] {1_000, 10_000, 100_000, 1_000_000, 4_000_000_000L}) {
+      List<Message> messages = messages(room, middle - 3, middle + 3);
+      store().put(1, messages);
+
+      assertThat(store().run(room, middle - 3, middle + 3)).isEqualTo(messages);
+      assertThat(
+              store().find(List.of(MessageKey.of(messages.getLast())), Map.of(room, middle + 10)))
+          .containsExactly(messages.getLast());
+    }
+  }
+
+  @Test
+  void shouldSayWhatLiesInPlacesOfManyRooms() {
+    List<Message> here = messages(room, 1, 5);
+    List<Message> there = messages(other, 1, 5);
+    store().put(1, here);
+    store().put(2, there);
+
+    assertThat(
+            store()
+                .at(
+                    List.of(
+                        new MessagePlace(other, 2),
+                        new MessagePlace(room, 5),
+                        new MessagePlace(room, 1),
+                        new MessagePlace(room, 6),
+                        new MessagePlace(new RoomId(IDS.incrementAndGet()), 1))))
+        .containsExactlyInAnyOrder(there.get(1), here.get(0), here.get(4));
+    assertThat(store().at(List.of())).isEmpty();
+  }
+
+  @Test
+  void shouldKeepTheGreaterNumberWhicheverArrivesLast() {
+    Message first = message(room, 1, "a");
+    Message second = message(room, 1, "b");
+    Message late = message(room, 1, "late");
+
+    store().put(5, List.of(first));
+    store().put(7, List.of(second));
+    store().put(6, List.of(late));
+
+    assertThat(all()).containsExactly(second);
+    assertThat(store().at(List.of(new MessagePlace(room, 1)))).containsExactly(second);
+  }
+
+  @Test
+  void shouldTakeTheSameWriteTwice() {
+    List<Message> messages = messages(room, 1, 3);
+
+    store().put(1, messages);
+    store().put(1, messages);
+
+    assertThat(all()).isEqualTo(messages);
+    assertThat(store().find(List.of(MessageKey.of(messages.getFirst())), Map.of(room, 3L)))
+        .containsExactly(messages.getFirst());
+  }
+
+  @Test
+  void shouldFindMessagesByWhoSentThemWhereUnderWhichId() {
+    UUID clientId = UUID.randomUUID();
+    Message anns = message(room, 1, ANN, clientId, "ann's");
+    Message bobs = message(room, 2, BOB, clientId, "bob's");
+    Message elsewhere = message(other, 1, ANN, clientId, "elsewhere");
+    store().put(1, List.of(anns, bobs, elsewhere, message(room, 3, "another")));
+
+    assertThat(store().find(List.of(MessageKey.of(bobs)), Map.of(room, 3L, other, 1L)))
+        .containsExactly(bobs);
+    assertThat(
+            store()
+                .find(
+                    List.of(
+                        MessageKey.of(anns),
+                        MessageKey.of(elsewhere),
+                        new MessageKey(other, BOB, clientId),
+                        new MessageKey(room, ANN, UUID.randomUUID())),
+                    Map.of(room, 3L, other, 1L)))
+        .containsExactlyInAnyOrder(anns, elsewhere);
+    assertThat(store().find(List.of(), Map.of())).isEmpty();
+  }
+
+  /** What lies above a room's end came to no commit. */
+  @Test
+  void shouldFindNothingAboveTheEndOfARoom() {
+    List<Message> messages = messages(room, 1, 4);
+    store().put(1, messages);
+    List<MessageKey> keys = messages.stream().map(MessageKey::of).toList();
+
+    assertThat(store().find(keys, Map.of(room, 2L)))
+        .containsExactlyInAnyOrder(messages.get(0), messages.get(1));
+    assertThat(store().find(keys, Map.of(room, 0L))).isEmpty();
+  }
+
+  @Test
+  void shouldFindAMessageWhereItStandsAndNotWhereAnotherTookItsPlace() {
+    Message lost = message(room, 1, "came to no commit");
+    store().put(1, List.of(lost));
+    Message instead = message(room, 1, "was faster");
+
+    store().put(2, List.of(instead));
+
+    assertThat(store().find(List.of(MessageKey.of(lost)), Map.of(room, 1L))).isEmpty();
+
+    Message again = moved(lost, 2);
+    store().put(3, List.of(again));
+
+    assertThat(store().find(List.of(MessageKey.of(lost)), Map.of(room, 2L))).containsExactly(again);
+    assertThat(all()).containsExactly(instead, again);
+  }
+
+  @Test
+  void shouldHaveNothingInAPlaceThatWasErased() {
+    List<Message> messages = messages(room, 1, 4);
+    store().put(1, messages);
+
+    store().erase(2, List.of(new MessagePlace(room, 2), new MessagePlace(room, 3)));
+
+    assertThat(all()).containsExactly(messages.get(0), messages.get(3));
+    assertThat(store().at(List.of(new MessagePlace(room, 2), new MessagePlace(room, 4))))
+        .containsExactly(messages.get(3));
+    assertThat(store().find(messages.stream().map(MessageKey::of).toList(), Map.of(room, 4L)))
+        .containsExactlyInAnyOrder(messages.get(0), messages.get(3));
+  }
+
+  /** A write that was held up does not bring a text back; a message may move there later. */
+  @Test
+  void shouldKeepAPlaceErasedUntilSomethingIsPutThereAfterwards() {
+    Message message = message(room, 1, "text");
+    store().erase(5, List.of(new MessagePlace(room, 1)));
+
+    store().put(4, List.of(message));
+    assertThat(all()).isEmpty();
+
+    store().put(6, List.of(message));
+    store().erase(5, List.of(new MessagePlace(room, 1)));
+    assertThat(all()).containsExactly(message);
+  }
+
+  @Test
+  void shouldForgetARoomWithAllThatWasEverWrittenToIt() {
+    List<Message> messages = messages(room, 1, 25);
+    List<Message> others = messages(other, 1, 2);
+    store().put(1, messages);
+    store().put(2, others);
+
+    store().forget(3, room, new RoomHead(20, 0));
+    store().forget(3, room, new RoomHead(20, 0));
+    store().put(2, messages.subList(0, 3));
+
+    assertThat(store().run(room, 1, 20)).isEmpty();
+    assertThat(store().find(List.of(MessageKey.of(messages.getFirst())), Map.of(room, 20L)))
+        .isEmpty();
+    assertThat(store().run(other, 1, 9)).isEqualTo(others);
+  }
+}

@@ -1,0 +1,28 @@
+package io.kodama.core.store.postgres;
+
+import io.kodama.core.store.AnswersContractTest;
+import io.kodama.core.store.ChangeStoreContractTest.Stores;
+import io.kodama.core.store.MemoryRemoteMessageStore;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+
+/** What holds of answers holds where there is a remote store. */
+class AnswersWithRemoteIT extends AnswersContractTest {
+
+  private static StoreFixture store;
+
+  @BeforeAll
+  static void open() {
+    store = StoreFixture.withRemote(new MemoryRemoteMessageStore());
+  }
+
+  @AfterAll
+  static void close() {
+    store.close();
+  }
+
+  @Override
+  protected Stores stores() {
+    return store;
+  }
+}

@@ -1,0 +1,27 @@
+package io.kodama.core.store.postgres;
+
+import io.kodama.core.store.ChangeStoreContractTest;
+import io.kodama.core.store.MemoryRemoteMessageStore;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+
+/** What holds of changes holds where there is a remote store. */
+class ChangeStoreWithRemoteIT extends ChangeStoreContractTest {
+
+  private static StoreFixture store;
+
+  @BeforeAll
+  static void open() {
+    store = StoreFixture.withRemote(new MemoryRemoteMessageStore());
+  }
+
+  @AfterAll
+  static void close() {
+    store.close();
+  }
+
+  @Override
+  protected Stores stores() {
+    return store;
+  }
+}

@@ -1,0 +1,22 @@
+package io.kodama.core.store.postgres;
+
+import static java.util.Objects.requireNonNull;
+
+import io.kodama.core.store.MemoryRemoteMessageStore;
+import org.junit.jupiter.api.BeforeAll;
+
+/** What holds of messages holds where there is a remote store. */
+class MessageStoreWithRemoteIT extends PostgresMessageStoreIT {
+
+  @BeforeAll
+  static void keepMessagesElsewhere() {
+    store.close();
+    store = StoreFixture.withRemote(new MemoryRemoteMessageStore());
+  }
+
+  @Override
+  protected boolean sweep() {
+    Remote remote = requireNonNull(store.database.remote());
+    return new RemoteSweep(store.database, remote).step();
+  }
+}

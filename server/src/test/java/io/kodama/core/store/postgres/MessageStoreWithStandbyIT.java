@@ -1,0 +1,29 @@
+package io.kodama.core.store.postgres;
+
+import static org.awaitility.Awaitility.await;
+
+import io.kodama.platform.db.TestStandbys;
+import io.kodama.platform.telemetry.Metrics;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+
+/** What holds of messages holds where standbys answer questions about them. */
+@Tag("system")
+@Requires(Program.POSTGRESQL)
+class MessageStoreWithStandbyIT extends PostgresMessageStoreIT {
+
+  @BeforeAll
+  static void readFromStandbys() {
+    store.close();
+    store = new StoreFixture(TestStandbys.database(new Metrics()));
+  }
+
+  /** A standby follows within moments; who may read is asked of the primary. */
+  @Override
+  protected void soon(ThrowingRunnable assertion) {
+    await().untilAsserted(assertion);
+  }
+}

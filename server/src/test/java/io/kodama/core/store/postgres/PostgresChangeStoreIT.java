@@ -1,0 +1,25 @@
+package io.kodama.core.store.postgres;
+
+import io.kodama.core.store.ChangeStoreContractTest;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+
+class PostgresChangeStoreIT extends ChangeStoreContractTest {
+
+  private static StoreFixture store;
+
+  @BeforeAll
+  static void open() {
+    store = new StoreFixture();
+  }
+
+  @AfterAll
+  static void close() {
+    store.close();
+  }
+
+  @Override
+  protected Stores stores() {
+    return store;
+  }
+}

@@ -1,0 +1,411 @@
+package io.kodama.core.store.postgres;
+
+import static io.kodama.core.store.postgres.StoreFixture.NOW;
+import static io.kodama.core.store.postgres.StoreFixture.draft;
+import static io.kodama.core.store.postgres.StoreFixture.stored;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.AppendOutcome;
+import io.kodama.core.store.ChangeStore.Change;
+import io.kodama.core.store.ChangeStore.Wanted;
+import io.kodama.core.store.MemoryRemoteMessageStore;
+import io.kodama.core.store.MessagePlace;
+import io.kodama.core.store.PageRange;
+import io.kodama.core.store.RoomHead;
+import io.kodama.feature.compliance.ArchiveStore;
+import io.kodama.feature.compliance.ArchiveStore.Piece;
+import io.kodama.feature.compliance.HoldStore;
+import io.kodama.feature.notifications.store.NoticeStore.Range;
+import io.kodama.feature.saved.SavedStore;
+import io.kodama.feature.saved.SavedStore.Saved;
+import io.kodama.feature.search.PostgresSearchStore;
+import io.kodama.feature.search.SearchStore;
+import io.kodama.feature.users.PeopleStore;
+import io.kodama.model.Draft;
+import io.kodama.model.Message;
+import io.kodama.model.MessageId;
+import io.kodama.model.Placement;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.db.SessionSettings;
+import io.kodama.platform.db.StoreUnavailableException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What is particular where there is a remote store. */
+@Tag("system")
+class RemoteMessagesIT {
+
+  private final MemoryRemoteMessageStore remote = new MemoryRemoteMessageStore();
+  private final FailingRemoteMessageStore failing = new FailingRemoteMessageStore(remote);
+  private final DbConfig config = TestPostgres.databaseWithSchema();
+  private final StoreFixture store = open();
+  private final UserId ann = store.user();
+  private final UserId bob = store.user();
+  private final RoomId room = store.group(List.of(ann, bob));
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  private StoreFixture open() {
+    PostgresDatabase database = new PostgresDatabase(config);
+    database.migrate();
+    database.keepMessagesIn(failing, true, Duration.ofMinutes(1));
+    return new StoreFixture(database);
+  }
+
+  private List<Message> history() {
+    return store.messages.page(room, new PageRange.After(0), 1_000, RoomHead.START).messages();
+  }
+
+  private void change(Message message, UserId by, Change change) {
+    store.changes.apply(
+        List.of(new Wanted(room, message.seq(), by, change, false, Instant.EPOCH, NOW)));
+  }
+
+  private static Draft quiet(RoomId room, UserId user, String content) {
+    Placement quiet = new Placement(null, null, false, true);
+    return new Draft(room, user, UUID.randomUUID(), "text", content, NOW, null, quiet);
+  }
+
+  private void sweep() {
+    RemoteSweep sweep = new RemoteSweep(store.database, requireNonNull(store.database.remote()));
+    while (sweep.step()) {}
+  }
+
+  @Test
+  void shouldKeepPlainMessagesThereAtOnceAndTheOthersHereAtFirst() {
+    Message first = store.send(room, ann, "plain");
+    Message second = stored(store.messages.append(List.of(quiet(room, ann, "quiet"))).getFirst());
+
+    assertThat(remote.all()).containsExactly(first);
+    assertThat(store.count("SELECT seq FROM messages")).isEqualTo(2);
+    assertThat(history()).containsExactly(first, second);
+  }
+
+  @Test
+  void shouldRecogniseRepeatsWhereverTheyLie() {
+    Draft stays = draft(room, ann, "stays");
+    Draft comes = draft(room, ann, "comes in");
+    List<AppendOutcome> first = store.messages.append(List.of(stays, comes));
+    change(stored(first.get(1)), bob, new Change.React("👍", true));
+    sweep();
+
+    List<AppendOutcome> again = store.messages.append(List.of(comes, stays));
+
+    assertThat(again).hasOnlyElementsOfType(AppendOutcome.Duplicate.class);
+    assertThat(store.send(room, ann, "next").seq()).isEqualTo(3);
+  }
+
+  @Test
+  void shouldTakeNothingForAMessageThatCameToNoCommit() {
+    Draft lost = draft(room, ann, "lost at first");
+    failing.failAfterPut();
+    assertThatThrownBy(() -> store.messages.append(List.of(lost)))
+        .isInstanceOf(StoreUnavailableException.class);
+    assertThat(remote.all()).hasSize(1);
+    assertThat(history()).isEmpty();
+
+    Message faster = store.send(room, bob, "faster");
+    Message late = stored(store.messages.append(List.of(lost)).getFirst());
+
+    assertThat(history()).containsExactly(faster, late);
+  }
+
+  /** The place is taken by a message that lies here: there the lost one would stand for ever. */
+  @Test
+  void shouldNotMistakeWhatLiesUnderAnotherMessageForARepeat() {
+    Draft lost = draft(room, ann, "lost at first");
+    failing.failAfterPut();
+    assertThatThrownBy(() -> store.messages.append(List.of(lost)))
+        .isInstanceOf(StoreUnavailableException.class);
+    store.messages.append(List.of(quiet(room, bob, "instead")));
+
+    Message late = stored(store.messages.append(List.of(lost)).getFirst());
+    assertThat(late.seq()).isEqualTo(2);
+    assertThat(history()).extracting(Message::content).containsExactly("instead", "lost at first");
+
+    sweep();
+    assertThat(remote.all()).containsExactly(late);
+  }
+
+  @Test
+  void shouldEraseWhatFailedToBecomeAMessage() {
+    store.send(room, ann, "stays");
+    failing.failAfterPut();
+    assertThatThrownBy(() -> store.messages.append(List.of(draft(room, ann, "lost"))))
+        .isInstanceOf(StoreUnavailableException.class);
+
+    sweep();
+
+    assertThat(remote.all()).extracting(Message::content).containsExactly("stays");
+    assertThat(store.send(room, bob, "next").seq()).isEqualTo(2);
+    sweep();
+    assertThat(history()).extracting(Message::content).containsExactly("stays", "next");
+  }
+
+  /** One that has just come back gets through a few in the time for which rooms may be locked. */
+  @Test
+  void shouldGetThroughASlowStoreInSmallerPieces() {
+    List<Draft> drafts = IntStream.range(0, 400).mapToObj(i -> draft(room, ann, "m" + i)).toList();
+    failing.takeAtMost(60);
+
+    int tries = 0;
+    while (history().size() < drafts.size()) {
+      assertThat(tries++).isLessThan(10);
+      try {
+        store.messages.append(drafts);
+      } catch (StoreUnavailableException e) {
+        assertThat(e).hasMessage("too much at once");
+      }
+    }
+
+    assertThat(history()).extracting(Message::content).isEqualTo(contents(drafts));
+    failing.takeAtMost(Integer.MAX_VALUE);
+    store.messages.append(List.of(draft(room, ann, "next")));
+    assertThat(history()).hasSize(401);
+  }
+
+  private static List<String> contents(List<Draft> drafts) {
+    return drafts.stream().map(Draft::content).toList();
+  }
+
+  /** PostgreSQL ends a session that holds locks and does nothing for five seconds. */
+  @Test
+  void shouldNotLockARoomForAStoreThatDoesNotAnswer() {
+    failing.hangAfterPut();
+
+    assertThatThrownBy(() -> store.send(room, ann, "slow"))
+        .isInstanceOf(StoreUnavailableException.class)
+        .hasMessageContaining("kept rooms locked");
+
+    assertThat(PostgresDatabase.PATIENCE_IN_TRANSACTION)
+        .isLessThan(SessionSettings.IDLE_IN_TRANSACTION);
+    assertThat(store.send(room, ann, "next").seq()).isEqualTo(1);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldGiveUpOnASilentStoreWithinFiveSeconds() {
+    failing.hangAfterPut();
+    long began = System.nanoTime();
+
+    assertThatThrownBy(() -> store.send(room, ann, "slow"))
+        .isInstanceOf(StoreUnavailableException.class);
+
+    assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(5));
+  }
+
+  @Test
+  void shouldLetALateWriteOfADeadSessionLose() {
+    failing.holdPut();
+    assertThatThrownBy(() -> store.send(room, ann, "held up"))
+        .isInstanceOf(StoreUnavailableException.class);
+    Message other = store.send(room, bob, "meanwhile");
+
+    failing.letArrive();
+
+    assertThat(history()).containsExactly(other);
+  }
+
+  /** PostgreSQL may forget what a sequence gave to a transaction that never committed. */
+  @Test
+  void shouldNumberWritesOnwardsAfterACrash() {
+    store.send(room, ann, "first");
+    failing.failAfterPut();
+    assertThatThrownBy(() -> store.send(room, ann, "lost"))
+        .isInstanceOf(StoreUnavailableException.class);
+    store.count("SELECT setval('remote_writes', 1)");
+
+    try (StoreFixture next = open()) {
+      next.ids.set(1_000_000);
+      next.send(room, bob, "after the crash");
+    }
+
+    assertThat(history()).extracting(Message::content).containsExactly("first", "after the crash");
+  }
+
+  /** What was written after the backup lies there still, above the ends that rooms have again. */
+  @Test
+  void shouldNumberWritesOnwardsAfterABackupWasBroughtBack() {
+    long epoch = store.count("SELECT next_remote_write()") / 1_000;
+    for (int session = 0; session < 5; session++) {
+      try (StoreFixture other = open()) {
+        other.ids.set(1_000_000L * (session + 1));
+        other.users(1);
+      }
+    }
+    store.send(room, ann, "forgotten");
+    store.count("SELECT setval('remote_writes', 1)");
+    store.count(
+        "WITH e AS (UPDATE installation SET value = '%d' WHERE key = 'remote.epoch'), r AS (UPDATE rooms SET last_seq = 0) SELECT 1"
+            .formatted(epoch));
+
+    try (StoreFixture next = open()) {
+      next.ids.set(10_000_000);
+      next.send(room, bob, "after the backup");
+    }
+
+    assertThat(history()).extracting(Message::content).containsExactly("after the backup");
+  }
+
+  @Test
+  void shouldLeaveNoTextOfADeletedOrEditedMessageAnywhere() {
+    Message deleted = store.send(room, ann, "secret one");
+    Message edited = store.send(room, ann, "secret two");
+    change(deleted, ann, new Change.Delete());
+    change(edited, ann, new Change.Edit("harmless", null));
+
+    sweep();
+
+    assertThat(remote.all()).isEmpty();
+    assertThat(store.count("SELECT count(*) FROM messages WHERE content LIKE 'secret%'")).isZero();
+    assertThat(store.count("SELECT count(*) FROM remote_erasures")).isZero();
+    assertThat(history())
+        .extracting(Message::content)
+        .containsExactly(Message.DELETED_CONTENT, "harmless");
+  }
+
+  @Test
+  void shouldSaveMessagesByTheirIdAlone() {
+    List<Message> messages = new ArrayList<>();
+    RoomId other = store.group(List.of(bob));
+    for (int i = 0; i < 40; i++) {
+      messages.add(store.send(i % 3 == 0 ? other : room, bob, "m" + i));
+    }
+    SavedStore saved = new SavedStore(store.database);
+
+    for (Message message : messages) {
+      assertThat(saved.save(ann, message.messageId()))
+          .isEqualTo(message.roomId().equals(room) ? Saved.DONE : Saved.NO_MESSAGE);
+    }
+
+    assertThat(saved.saved(ann, null, 100).items()).hasSize(26);
+    assertThat(saved.unsave(ann, messages.get(1).messageId())).isTrue();
+    assertThat(saved.unsave(ann, messages.getFirst().messageId())).isFalse();
+  }
+
+  /** Ids of one room are in the order of time only about, as its servers' clocks are. */
+  @Test
+  void shouldFindMessagesByTheirIdWhereClocksAreApart() {
+    long second = 1_000L << 22;
+    List<Message> messages = new ArrayList<>();
+    for (int seconds : new int[] {1_000, 1_100, 1_130, 1_101, 1_129, 1_300}) {
+      store.ids.set(seconds * second);
+      List<Draft> drafts = IntStream.range(0, 300).mapToObj(i -> draft(room, bob, "m")).toList();
+      store.messages.append(drafts).forEach(outcome -> messages.add(stored(outcome)));
+    }
+    RemotePlaces places =
+        new RemotePlaces(store.database, requireNonNull(store.database.remote()).rows());
+
+    for (int i = 0; i < messages.size(); i += 37) {
+      Message message = messages.get(i);
+      assertThat(places.find(ann, message.messageId())).contains(MessagePlace.of(message));
+    }
+    assertThat(places.find(ann, new MessageId(1_115 * second))).isEmpty();
+    assertThat(places.find(store.user(), messages.getFirst().messageId())).isEmpty();
+  }
+
+  @Test
+  void shouldLeaveAMessageThereThatNobodySaved() {
+    Message message = store.send(room, ann, "not saved");
+
+    assertThat(new SavedStore(store.database).unsave(bob, message.messageId())).isTrue();
+
+    assertThat(store.count("SELECT count(*) FROM messages")).isZero();
+  }
+
+  @Test
+  void shouldFollowThreadsOfPlainMessages() {
+    Message message = store.send(room, ann, "thread?");
+    ThreadStore threads = new ThreadStore(store.database);
+
+    assertThat(threads.follow(room, message.seq(), bob, true)).isTrue();
+    assertThat(threads.read(room, message.seq(), ann, 1)).isTrue();
+    assertThat(threads.follow(room, message.seq() + 1, bob, true)).isFalse();
+  }
+
+  @Test
+  void shouldFindWhatSearchesAndNoticesAskFor() {
+    Message first = store.send(room, ann, "one");
+    Message second = store.send(room, ann, "two");
+    store.messages.append(List.of(quiet(room, ann, "quiet")));
+    change(store.send(room, ann, "gone"), ann, new Change.Delete());
+    PostgresSearchStore search = new PostgresSearchStore(store.database);
+
+    assertThat(search.messages(List.of(new SearchStore.Range(room, 0, 4)))).isEqualTo(history());
+    assertThat(search.visible(bob, List.of(new MessagePlace(room, 2), new MessagePlace(room, 1))))
+        .containsExactly(second, first);
+    assertThat(search.visible(store.user(), List.of(new MessagePlace(room, 1)))).isEmpty();
+    Range range = new Range(room, 0, 4);
+    assertThat(store.notices.newest(List.of(range), 5))
+        .isEqualTo(Map.of(range, List.of(second, first)));
+    assertThat(store.notices.unread(List.of(ann, bob), NOW, NOW))
+        .isEqualTo(Map.of(bob, Map.of(room, 2)));
+  }
+
+  @Test
+  void shouldHandOutAndDeleteWhatAPersonWrote() {
+    Message anns = store.send(room, ann, "ann's");
+    store.send(room, bob, "bob's");
+    store.messages.append(List.of(quiet(room, ann, "ann's, quietly")));
+    ArchiveStore archives = new ArchiveStore(store.database);
+    Room whole = store.rooms.find(room).orElseThrow();
+
+    Piece<Message> piece = archives.written(whole, ann, ArchiveStore.START);
+    assertThat(piece.items()).hasSize(2).contains(anns);
+    assertThat(piece.next()).isNull();
+
+    new PeopleStore(store.database).deleteMessages(ann, NOW);
+    sweep();
+    assertThat(history()).extracting(Message::isDeleted).containsExactly(true, false, true);
+    assertThat(remote.all()).extracting(Message::content).containsExactly("bob's");
+  }
+
+  @Test
+  void shouldHoldWhatADeletedRoomHadThere() {
+    HoldStore holds = new HoldStore(store.database);
+    holds.hold(ann, "case 1", Actor.OPERATOR, NOW);
+    store.send(room, ann, "held");
+    store.send(room, bob, "not held");
+    change(store.send(room, ann, "held twice"), ann, new Change.Edit("as edited", null));
+    store.rooms.delete(room, Actor.OPERATOR, NOW);
+
+    sweep();
+
+    assertThat(remote.all()).isEmpty();
+    assertThat(store.count("SELECT count(*) FROM messages")).isZero();
+    assertThat(store.count("SELECT count(*) FROM deleted_rooms")).isZero();
+    assertThat(new ArchiveStore(store.database).wordings(holds.holds().getFirst(), 0).items())
+        .extracting(ArchiveStore.Wording::content)
+        .containsExactlyInAnyOrder("held", "held twice", "as edited");
+  }
+
+  /** A server without the store leaves alone what it does not know. */
+  @Test
+  void shouldSayThatSomeMessagesLieElsewhere() {
+    store.send(room, ann, "there");
+    store.rooms.delete(room, Actor.OPERATOR, NOW);
+
+    try (PostgresDatabase other = new PostgresDatabase(config)) {
+      assertThat(other.needsRemoteStore()).isTrue();
+      assertThat(other.transact("sweep", Sweeper::sweepRoom)).isFalse();
+    }
+    assertThat(store.count("SELECT count(*) FROM deleted_rooms")).isEqualTo(1);
+  }
+}

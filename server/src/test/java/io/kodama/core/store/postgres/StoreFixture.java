@@ -1,0 +1,192 @@
+package io.kodama.core.store.postgres;
+
+import io.kodama.core.room.CursorStore;
+import io.kodama.core.room.PostgresRoomStore;
+import io.kodama.core.store.AppendOutcome;
+import io.kodama.core.store.ChangeStoreContractTest;
+import io.kodama.core.store.RemoteMessageStore;
+import io.kodama.core.store.RoomStore.NewRoom;
+import io.kodama.core.user.TokenStore;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserStore.NewUser;
+import io.kodama.feature.attachments.FileStore;
+import io.kodama.feature.notifications.store.DeviceStore;
+import io.kodama.feature.notifications.store.NoticeStore;
+import io.kodama.model.Draft;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
+
+/** The stores on a database of their own, and short ways to fill it. Thread-safe. */
+public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoCloseable {
+
+  public static final Instant NOW = Instant.parse("2026-05-01T12:00:00.123Z");
+
+  public final PostgresDatabase database;
+  public final AtomicLong ids = new AtomicLong(1_000);
+  public final UserStore users;
+  public final PostgresRoomStore rooms;
+  public final PostgresMessageStore messages;
+  public final PostgresChangeStore changes;
+  public final TokenStore tokens;
+  public final CursorStore cursors;
+  public final DeviceStore devices;
+  final NoticeStore notices;
+  final FileStore files;
+
+  public StoreFixture() {
+    this(TestPostgres.migrated());
+  }
+
+  /**
+   * @param database with the schema; closed with this
+   */
+  public StoreFixture(PostgresDatabase database) {
+    this.database = database;
+    users = new UserStore(database);
+    rooms = new PostgresRoomStore(database);
+    messages = new PostgresMessageStore(database, ids::incrementAndGet);
+    changes = new PostgresChangeStore(database);
+    tokens = new TokenStore(database);
+    cursors = new CursorStore(database);
+    devices = new DeviceStore(database);
+    notices = new NoticeStore(database);
+    files = new FileStore(database);
+  }
+
+  /** With a remote store, to which all that can go moves before each call of a contract. */
+  public static StoreFixture withRemote(RemoteMessageStore remote) {
+    StoreFixture store = new StoreFixture();
+    store.database.keepMessagesIn(remote, true, Duration.ZERO);
+    return store;
+  }
+
+  @Override
+  public UserStore users() {
+    return users;
+  }
+
+  @Override
+  public PostgresRoomStore rooms() {
+    moveWhatIsDue();
+    return rooms;
+  }
+
+  @Override
+  public PostgresMessageStore messages() {
+    moveWhatIsDue();
+    return messages;
+  }
+
+  @Override
+  public PostgresChangeStore changes() {
+    moveWhatIsDue();
+    return changes;
+  }
+
+  @Override
+  public FileStore files() {
+    moveWhatIsDue();
+    return files;
+  }
+
+  @Override
+  public long newId() {
+    return ids.incrementAndGet();
+  }
+
+  private void moveWhatIsDue() {
+    Remote remote = database.remote();
+    if (remote != null) {
+      new RemoteDepartures(remote).step();
+    }
+  }
+
+  /** For messages that are to move, and for moves that were announced. */
+  void letPass(Duration time) {
+    for (String table : List.of("remote_departures", "remote_erasures")) {
+      database.write(
+          "let time pass",
+          Sql.parse(
+              "UPDATE %s SET since = since - interval '%d seconds'"
+                  .formatted(table, time.toSeconds())),
+          _ -> {});
+    }
+  }
+
+  /** Sets how long the current transaction may be idle. Zero disables the timeout. */
+  public static void setIdleTimeout(Connection connection, Duration timeout) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("SET LOCAL idle_in_transaction_session_timeout = " + timeout.toMillis());
+    }
+  }
+
+  /** The number that a statement answers. */
+  long count(String question) {
+    return database.autocommit(
+        "count",
+        connection -> {
+          try (Query statement = Sql.parse(question).on(connection)) {
+            return statement.one(row -> row.getLong(1)).orElseThrow();
+          }
+        });
+  }
+
+  public List<UserId> users(int count) {
+    List<NewUser> wanted =
+        LongStream.range(0, count)
+            .mapToObj(i -> ids.incrementAndGet())
+            .map(id -> new NewUser(new UserId(id), "user" + id, "User " + id, null, NOW))
+            .toList();
+    return users.createAll(wanted).stream().map(user -> user.userId()).toList();
+  }
+
+  public UserId user() {
+    return users(1).getFirst();
+  }
+
+  /** A group; the first is its owner. */
+  public RoomId group(List<UserId> members) {
+    RoomId room = new RoomId(ids.incrementAndGet());
+    rooms.create(
+        new NewRoom(room, RoomType.GROUP, "group " + room, members.getFirst(), members, NOW));
+    return room;
+  }
+
+  public static Draft draft(RoomId room, UserId user, String content) {
+    return draft(room, user, UUID.randomUUID(), content);
+  }
+
+  static Draft draft(RoomId room, UserId user, UUID clientId, String content) {
+    return new Draft(room, user, clientId, "text", content, NOW, null);
+  }
+
+  public Message send(RoomId room, UserId user, String content) {
+    return stored(messages.append(List.of(draft(room, user, content))).getFirst());
+  }
+
+  public static Message stored(AppendOutcome outcome) {
+    return switch (outcome) {
+      case AppendOutcome.Stored(Message message, _) -> message;
+      case AppendOutcome.Duplicate duplicate -> throw new AssertionError(duplicate);
+      case AppendOutcome.NotMember refused -> throw new AssertionError(refused);
+    };
+  }
+
+  @Override
+  public void close() {
+    database.close();
+  }
+}

@@ -1,0 +1,144 @@
+package io.kodama.core.store.postgres;
+
+import io.kodama.core.store.MemoryRemoteMessageStore;
+import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.db.embedded.EmbeddedPostgres;
+import io.kodama.platform.db.embedded.PostgresFolder;
+import io.kodama.platform.runtime.FileTree;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.flywaydb.core.Flyway;
+
+/**
+ * A real PostgreSQL for tests: one for the whole run of the JVM, in a temporary folder, stopped and
+ * removed at its end; a fresh database for whoever asks, so that tests need not clean up.
+ */
+public final class TestPostgres {
+
+  private static final AtomicInteger DATABASES = new AtomicInteger();
+
+  /** Crash and durability tests start their own PostgreSQL, with the production settings. */
+  private static final List<String> SETTINGS =
+      List.of("fsync=off", "full_page_writes=off", "wal_compression=off", "autovacuum=off");
+
+  private TestPostgres() {}
+
+  private static final class Shared {
+    static final EmbeddedPostgres SERVER = start();
+
+    private static EmbeddedPostgres start() {
+      try {
+        Path folder = Files.createTempDirectory("kodama-test-postgres");
+        PostgresFolder data = PostgresFolder.in(folder);
+        EmbeddedPostgres server = EmbeddedPostgres.start(data, data.unprivileged(), SETTINGS);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, folder)));
+        lowerLoginCost(server);
+        return server;
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    /** By default, the driver computes 4,096 HMACs for every connection. */
+    private static void lowerLoginCost(EmbeddedPostgres server) {
+      execute(
+          server,
+          "SET scram_iterations = 1; ALTER ROLE CURRENT_USER PASSWORD '%s'"
+              .formatted(server.password()));
+    }
+
+    private static void stop(EmbeddedPostgres server, Path folder) {
+      server.close();
+      try {
+        FileTree.delete(folder);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  /** Copying a database takes a fraction of the time of all migrations. */
+  private static final class Template {
+    static final String NAME = migrate("with_schema");
+
+    private static String migrate(String name) {
+      DbConfig config = create(name, "template1");
+      Flyway.configure()
+          .dataSource(config.url(), config.user(), config.password())
+          .load()
+          .migrate();
+      return name;
+    }
+  }
+
+  /** An empty database, without schema. */
+  public static DbConfig emptyDatabase() {
+    return create(nextName(), "template1");
+  }
+
+  private static String nextName() {
+    return "test_" + DATABASES.incrementAndGet();
+  }
+
+  private static DbConfig create(String name, String template) {
+    EmbeddedPostgres server = Shared.SERVER;
+    execute(server, "CREATE DATABASE " + name + " STRATEGY file_copy TEMPLATE " + template);
+    String url = server.jdbcUrl().replaceFirst("/postgres$", "/" + name);
+    return new DbConfig(url, server.user(), server.password(), 16, Duration.ofSeconds(60));
+  }
+
+  private static void execute(EmbeddedPostgres server, String sql) {
+    try (Connection connection =
+            DriverManager.getConnection(server.jdbcUrl(), server.user(), server.password());
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /**
+   * A database of its own with the schema; the caller closes it. With {@code -Dkodama.test.remote}
+   * messages lie in a remote store, so that whatever is tested is tested so.
+   */
+  public static PostgresDatabase migrated() {
+    PostgresDatabase database = withoutRemote();
+    if (System.getProperty("kodama.test.remote") != null) {
+      database.keepMessagesIn(new MemoryRemoteMessageStore(), true, Duration.ZERO);
+    }
+    return database;
+  }
+
+  /** Restores the default server settings in a database that several tests share. */
+  public static void resetSettings(PostgresDatabase database) {
+    database.transact(
+        "reset the server settings",
+        connection -> {
+          try (Statement statement = connection.createStatement()) {
+            return statement.execute(
+                "DELETE FROM team_settings; INSERT INTO team_settings DEFAULT VALUES");
+          }
+        });
+  }
+
+  /** Returns a migrated database that never uses a remote store. */
+  static PostgresDatabase withoutRemote() {
+    PostgresDatabase database = new PostgresDatabase(databaseWithSchema());
+    database.startSweeper();
+    return database;
+  }
+
+  /** A database of its own with the schema, for those who open it more than once. */
+  static DbConfig databaseWithSchema() {
+    return create(nextName(), Template.NAME);
+  }
+}

@@ -1,0 +1,192 @@
+package io.kodama.core.user;
+
+import static io.kodama.core.store.postgres.StoreFixture.NOW;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.postgres.SearchKeys;
+import io.kodama.core.store.postgres.StoreFixture;
+import io.kodama.core.user.UserStore.Credentials;
+import io.kodama.core.user.UserStore.NewAdmins;
+import io.kodama.core.user.UserStore.NewUser;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.model.UserId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class PostgresUserStoreIT {
+
+  private StoreFixture store;
+
+  @BeforeEach
+  void open() {
+    store = new StoreFixture();
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  private NewUser named(String username, String displayName) {
+    return new NewUser(
+        new UserId(store.ids.incrementAndGet()), username, displayName, "hash of " + username, NOW);
+  }
+
+  @Test
+  void shouldMakeTheFirstUserAdministratorAndNoOther() throws Exception {
+    List<Callable<Optional<User>>> calls = new ArrayList<>();
+    for (int i = 0; i < 8; i++) {
+      NewUser user = named("first" + i, "x");
+      calls.add(() -> store.users.create(user));
+    }
+    int admins = 0;
+    try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Future<Optional<User>> call : callers.invokeAll(calls)) {
+        admins += call.get().orElseThrow().admin() ? 1 : 0;
+      }
+    }
+
+    assertThat(admins).isEqualTo(1);
+  }
+
+  @Test
+  void shouldNotMakeAnAdministratorOfWhoComesAfterABulkOfUsers() {
+    store.users(3);
+
+    assertThat(store.users.create(named("late", "x")).orElseThrow().admin()).isFalse();
+  }
+
+  @Test
+  void shouldRefuseANameThatIsTakenInAnotherCase() {
+    User ann = store.users.create(named("Ann", "Ann A.")).orElseThrow();
+
+    assertThat(store.users.create(named("aNN", "x"))).isEmpty();
+    assertThat(store.users.credentials("ANN")).contains(new Credentials(ann, "hash of Ann", 0));
+    assertThat(store.users.credentials("bob")).isEmpty();
+    assertThat(store.users.find(ann.userId())).contains(ann);
+  }
+
+  @Test
+  void shouldReturnAllInTheOrderGivenAndThoseThatExistAsTheyAre() {
+    User ann = store.users.create(named("ann", "Ann")).orElseThrow();
+
+    List<User> users =
+        store.users.createAll(
+            List.of(
+                named("zoe", "Z"),
+                named("ANN", "other"),
+                named("bob", "B"),
+                named("Zoe", "again")));
+
+    assertThat(users.stream().map(User::username)).containsExactly("zoe", "ann", "bob", "zoe");
+    assertThat(users.get(1)).isEqualTo(ann);
+    assertThat(store.users.findAll(List.of(ann.userId(), users.get(2).userId(), new UserId(9))))
+        .containsExactlyInAnyOrder(ann, users.get(2));
+  }
+
+  @Test
+  void shouldSearchByAnyPartOfEitherNameTheBestMatchesFirst() {
+    store.users.createAll(
+        List.of(
+            named("alice", "Wonder"),
+            named("bob", "Alan"),
+            named("al_x", "x"),
+            named("carl", "Bal"),
+            named("dora", "Van Alst"),
+            named("ålex", "木霊さん"),
+            named("zed", "AL")));
+
+    assertThat(names("AL")).containsExactly("zed", "al_x", "alice", "bob", "ålex", "dora", "carl");
+    assertThat(names("al_")).containsExactly("al_x");
+    assertThat(names("%")).isEmpty();
+    assertThat(names("Å")).startsWith("al_x");
+    assertThat(names("霊")).containsExactly("ålex");
+    assertThat(names("onde")).containsExactly("alice");
+    assertThat(store.users.search("al", 2)).hasSize(2);
+    assertThat(store.users.search("", 10)).hasSize(7);
+    assertThat(store.users.search(" \u200B", 10)).hasSize(7);
+  }
+
+  @Test
+  void shouldFindNamesHoweverTheyAreWritten() {
+    store.users.createAll(
+        List.of(named("tanaka", "田中　太郎"), named("sato", "サトウ ガク"), named("jose", "José")));
+
+    for (String text : List.of("田中", "太郎", "田中太郎", "中 太", "ＴＡＮＡ")) {
+      assertThat(names(text)).as(text).containsExactly("tanaka");
+    }
+    for (String text : List.of("さとう", "ｻﾄｳ", "が", "ｶﾞｸ", "か\u3099く")) {
+      assertThat(names(text)).as(text).containsExactly("sato");
+    }
+    for (String text : List.of("JOSÉ", "jose\u0301", "osé")) {
+      assertThat(names(text)).as(text).containsExactly("jose");
+    }
+  }
+
+  /** A server of the version before writes no search keys, and leaves old ones with a new name. */
+  @Test
+  void shouldFindWhatAServerOfTheVersionBeforeWrote() {
+    store.users.createAll(List.of(named("ann", "Ann"), named("bob", "Bob")));
+    execute(
+        "UPDATE users SET search_key = NULL WHERE username = 'ann'",
+        "UPDATE users SET display_name = 'Robert', display_key = 'robert' WHERE username = 'bob'");
+    assertThat(names("an")).containsExactly("ann");
+    assertThat(names("robe")).containsExactly("bob");
+    assertThat(names("nn")).isEmpty();
+
+    SearchKeys keys = new SearchKeys(() -> StoreFixture.NOW);
+    while (store.database.transact("mend", keys::step)) {}
+
+    assertThat(names("nn")).containsExactly("ann");
+    assertThat(names("ber")).containsExactly("bob");
+    assertThat(names("bob")).containsExactly("bob");
+  }
+
+  private void execute(String... statements) {
+    store.database.transact(
+        "test",
+        connection -> {
+          try (var statement = connection.createStatement()) {
+            for (String text : statements) {
+              statement.executeUpdate(text);
+            }
+            return true;
+          }
+        });
+  }
+
+  private List<String> names(String text) {
+    return store.users.search(text, 10).stream().map(User::username).toList();
+  }
+
+  @Test
+  void shouldRename() {
+    User ann = store.users.create(named("ann", "Ann")).orElseThrow();
+
+    assertThat(store.users.rename(ann.userId(), "Annie").orElseThrow().displayName())
+        .isEqualTo("Annie");
+    assertThat(names("annie")).containsExactly("ann");
+    assertThat(store.users.rename(new UserId(1), "x")).isEmpty();
+  }
+
+  @Test
+  void shouldNameAdministratorsAndReturnUnknownNames() {
+    store.users.createAll(List.of(named("ann", "A"), named("bob", "B")));
+
+    assertThat(store.users.makeAdmins(List.of("ANN", "nobody", "ann"), Actor.OPERATOR, NOW))
+        .isEqualTo(new NewAdmins(List.of("ann"), List.of("nobody")));
+    assertThat(store.users.makeAdmins(List.of("ann"), Actor.OPERATOR, NOW))
+        .isEqualTo(new NewAdmins(List.of(), List.of()));
+    assertThat(store.users.credentials("ann").orElseThrow().user().admin()).isTrue();
+    assertThat(store.users.credentials("bob").orElseThrow().user().admin()).isFalse();
+  }
+}

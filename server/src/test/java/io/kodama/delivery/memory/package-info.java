@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.delivery.memory;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.delivery;
-
-import org.jspecify.annotations.NullMarked;

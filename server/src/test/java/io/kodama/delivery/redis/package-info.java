@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.delivery.redis;
-
-import org.jspecify.annotations.NullMarked;

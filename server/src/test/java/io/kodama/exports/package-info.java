@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.exports;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,138 @@
+package io.kodama.feature.attachments;
+
+import static io.kodama.core.store.postgres.StoreFixture.NOW;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kodama.core.store.postgres.StoreFixture;
+import io.kodama.feature.attachments.FileStore.NewFile;
+import io.kodama.feature.attachments.FileStore.Removal;
+import io.kodama.feature.attachments.Receiver.Incoming;
+import io.kodama.model.Attachment;
+import io.kodama.model.Draft;
+import io.kodama.model.FileId;
+import io.kodama.model.Message;
+import io.kodama.model.Placement;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.blob.folder.FolderVault;
+import io.kodama.platform.config.TeamConfig;
+import io.kodama.platform.image.Previews;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How long files stay that no message has, or no longer. */
+class PostgresFileStoreIT {
+
+  private final StoreFixture store = new StoreFixture();
+  private final FileStore files = new FileStore(store.database);
+  private final UserId ann = store.user();
+  private final RoomId room = store.group(List.of(ann));
+
+  @TempDir private Path folder;
+  private FolderVault vault;
+
+  @BeforeEach
+  void open() throws IOException {
+    vault = new FolderVault(folder);
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  private FileId sent() throws IOException {
+    FileId id = new FileId(store.ids.incrementAndGet());
+    Attachment file = new Attachment(id, "plan.txt", "text/plain", 4, null, null, List.of());
+    files.expect(id);
+    vault.keep(id, Files.writeString(vault.newDraft(), "plan"));
+    files.add(new NewFile(file, room, ann, ByteBuffer.allocate(32), NOW));
+    return id;
+  }
+
+  private void removeAt(Instant time) {
+    removeAt(time, Duration.ZERO);
+  }
+
+  private void removeAt(Instant time, Duration ttl) {
+    try (Remover remover = new Remover(vault, files, () -> time, ttl)) {
+      remover.removeAll();
+    }
+  }
+
+  private boolean mayTake(FileId file, Instant time) {
+    return store.messages.haveFiles(room, ann, List.of(file), time.minus(FileStore.WAITING));
+  }
+
+  @Test
+  void shouldStayForAMessageThatWaitsForAWorkerAfterItsAck() throws IOException {
+    FileId file = sent();
+    Instant acked = NOW.plus(FileStore.WAITING).minusSeconds(1);
+    assertThat(mayTake(file, acked)).isTrue();
+
+    removeAt(acked.plus(Duration.ofHours(20)));
+
+    Draft draft =
+        new Draft(
+            room, ann, UUID.randomUUID(), "text", "x", acked, null, Placement.PLAIN, List.of(file));
+    Message message = StoreFixture.stored(store.messages.append(List.of(draft)).getFirst());
+    assertThat(message.files()).extracting(Attachment::fileId).containsExactly(file);
+    assertThat(vault.find(file)).isPresent();
+  }
+
+  @Test
+  void shouldGoWhereNoMessageCame() throws IOException {
+    FileId file = sent();
+    assertThat(mayTake(file, NOW.plus(FileStore.WAITING))).isFalse();
+
+    removeAt(NOW.plus(Duration.ofDays(3)));
+
+    assertThat(files.find(file, ann)).isEmpty();
+    assertThat(vault.find(file)).isEmpty();
+  }
+
+  /** A backup of the database from before names it, and the files are copied after that. */
+  @Test
+  void shouldLeaveTheBytesOfRemovedFilesForAWhile() throws IOException {
+    FileId file = sent();
+    assertThat(files.remove(file, ann)).isEqualTo(Removal.DONE);
+
+    removeAt(NOW, Duration.ofMinutes(1));
+    assertThat(files.find(file, ann)).isEmpty();
+    assertThat(vault.find(file)).isPresent();
+
+    removeAt(NOW, Duration.ZERO);
+    assertThat(vault.find(file)).isEmpty();
+  }
+
+  /** As when the process dies, or the disk fails, while the bytes are on their way. */
+  @Test
+  void shouldLeaveNothingThatAMessageCouldNameWhenItsBytesAreNotKept() throws IOException {
+    FileId next = new FileId(store.ids.get() + 1);
+    Files.createFile(folder.resolve("%02x".formatted(next.value() % 256)));
+    try (Previews previews = new Previews(List.of())) {
+      Quotas quotas =
+          new Quotas(new FileFigureStore(store.database), () -> TeamConfig.DEFAULT, () -> NOW);
+      Receiver receiver =
+          new Receiver(vault, files, quotas, previews, store.ids::incrementAndGet, () -> NOW);
+      Incoming plan =
+          new Incoming(room, ann, "plan.txt", 4, new ByteArrayInputStream(new byte[4]), null);
+
+      assertThatThrownBy(() -> receiver.receive(plan, 100)).isInstanceOf(IOException.class);
+    }
+
+    assertThat(mayTake(next, NOW)).isFalse();
+  }
+}

@@ -1,0 +1,154 @@
+package io.kodama.feature.importexport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.core.store.ChangeStore.Change;
+import io.kodama.feature.emoji.EmojiMaker;
+import io.kodama.feature.importexport.exports.Exporter.Kind;
+import io.kodama.feature.importexport.exports.Exporter.Scope;
+import io.kodama.feature.importexport.imports.Zips;
+import io.kodama.model.Draft;
+import io.kodama.model.EmojiName;
+import io.kodama.model.Message;
+import io.kodama.model.Placement;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.LongStream;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What each export format contains. */
+@Tag("system")
+class ExportFormatsIT {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  @TempDir private Path folder;
+  private TestTeam team;
+  private UserId jo;
+  private RoomId room;
+
+  @BeforeEach
+  void createTeam() throws Exception {
+    team = new TestTeam(folder);
+    jo = team.user("jo", "jo@private.example", true);
+    UserId system = team.user("System", "JO@private.example", false);
+    UserId yuzu = team.user("ゆず", "yuzu@private.example", false);
+    team.user("outsider", "outsider@private.example", false);
+    room = team.room(RoomType.CHANNEL, "plans", List.of(jo, system, yuzu));
+    team.deactivate(yuzu);
+  }
+
+  @AfterEach
+  void closeTeam() {
+    team.close();
+  }
+
+  private String everything(Kind kind, Scope scope) throws Exception {
+    return Zips.read(team.export(kind, scope)).toString();
+  }
+
+  @Test
+  void shouldShowAMemberOnlyWhatTheApiShows() throws Exception {
+    team.change(team.send(room, jo, "text", "regretted"), jo, new Change.Delete());
+    team.change(team.send(room, jo, "text", "mistyped"), jo, new Change.Edit("corrected", null));
+
+    for (Kind kind : Kind.values()) {
+      assertThat(everything(kind, Scope.MEMBER))
+          .contains("corrected")
+          .doesNotContain("private.example", "outsider", "regretted", "mistyped")
+          .doesNotContain("\"admin\"", "\"active\":false", "delete_at", "\"settings\"");
+    }
+    assertThat(everything(Kind.KODAMA, Scope.ROOMS))
+        .contains("jo@private.example", "\"admin\":true", "\"active\":false")
+        .doesNotContain("outsider", "\"settings\"");
+    assertThat(everything(Kind.KODAMA, Scope.SERVER)).contains("outsider@private.example");
+    assertThat(everything(Kind.MATTERMOST, Scope.SERVER))
+        .contains("jo@private.example", "delete_at");
+  }
+
+  /** The rules are those of Mattermost's import job and of its user and reaction models. */
+  @Test
+  void shouldWriteOnlyWhatMattermostAccepts() throws Exception {
+    ByteArrayOutputStream png = new ByteArrayOutputStream();
+    ImageIO.write(new BufferedImage(8, 8, BufferedImage.TYPE_INT_ARGB), "png", png);
+    for (String name : List.of("kodama-party", "了解")) {
+      new EmojiMaker(team.stores.emoji(), InstantSource.system())
+          .make(new EmojiName(name), png.toByteArray(), jo);
+    }
+    Message message =
+        team.send(room, jo, "text", "@jo @ゆず!", team.file(room, jo, "log.jsonl", "{}"));
+    for (String reaction : List.of(":了解:", "yatta", "👍", "👍🏽", "👋🏿", ":kodama-party:")) {
+      team.change(message, jo, new Change.React(reaction, true));
+    }
+    team.send(room, jo, "x.game", "x".repeat(20_000));
+
+    Map<String, String> zip = Zips.read(team.export(Kind.MATTERMOST, Scope.SERVER));
+
+    assertThat(zip.keySet()).first().isEqualTo("import.jsonl");
+    List<JsonNode> lines = new ArrayList<>();
+    for (String line : Objects.requireNonNull(zip.get("import.jsonl")).lines().toList()) {
+      lines.add(JSON.readTree(line));
+    }
+    JsonNode all = JSON.valueToTree(lines);
+    assertThat(lines.getFirst()).hasToString("{\"type\":\"version\",\"version\":1}");
+    assertThat(all.findValuesAsText("path"))
+        .singleElement()
+        .matches(path -> zip.containsKey("data/" + path));
+    assertThat(all.findValuesAsText("image"))
+        .singleElement()
+        .matches(path -> zip.containsKey("data/" + path));
+    assertThat(all.findValuesAsText("emoji_name"))
+        .containsExactly("+1", "+1_medium_skin_tone", "wave_dark_skin_tone", "kodama-party");
+    List<String> usernames = all.findValuesAsText("username");
+    assertThat(usernames)
+        .contains("jo")
+        .doesNotContain("system")
+        .allMatch(name -> name.matches("[a-z0-9._-]+"));
+    assertThat(all.findValuesAsText("email")).hasSize(4).doesNotHaveDuplicates();
+    assertThat(all.findValuesAsText("message"))
+        .containsExactly("@jo @" + usernames.get(2) + "!", "x".repeat(16_383));
+    assertThat(zip.get("omitted.txt"))
+        .contains(":了解:", "yatta", "System is now user-", "truncated");
+  }
+
+  @Test
+  void shouldExportAnyMessageAsHtmlInPagesOfBoundedSize() throws Exception {
+    team.send(room, jo, "text", ">".repeat(3_999) + "a");
+    team.send(room, jo, "x.game", "*".repeat(16_000) + "b" + "*".repeat(16_000));
+    Placement reply = new Placement(null, 1L, false, false);
+    String large = "<".repeat(32_000);
+    team.stores
+        .messages()
+        .append(
+            LongStream.range(0, 40)
+                .mapToObj(
+                    i ->
+                        new Draft(
+                            room, jo, new UUID(0, i), "x.game", large, team.now(), null, reply))
+                .toList());
+
+    Map<String, String> zip = Zips.read(team.export(Kind.HTML, Scope.MEMBER));
+
+    assertThat(zip.values()).hasSize(4).allMatch(page -> page.length() < 3 << 20);
+    String pages = String.join("", zip.values());
+    assertThat(pages.split("<article id=", -1)).hasSize(1 + 42);
+    assertThat(pages.contains("&gt;".repeat(3_900) + "a") && pages.contains("*b*")).isTrue();
+  }
+}

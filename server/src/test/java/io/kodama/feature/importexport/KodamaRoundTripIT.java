@@ -1,0 +1,148 @@
+package io.kodama.feature.importexport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.ChangeStore.Change;
+import io.kodama.core.store.RoomStore.Member;
+import io.kodama.feature.importexport.exports.Exporter.Kind;
+import io.kodama.feature.importexport.exports.Exporter.Scope;
+import io.kodama.feature.importexport.imports.Report;
+import io.kodama.feature.importexport.imports.Report.End;
+import io.kodama.model.Draft;
+import io.kodama.model.Mention;
+import io.kodama.model.Message;
+import io.kodama.model.Placement;
+import io.kodama.model.Role;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import io.kodama.platform.config.TeamChoices;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** An export of one Kodama server, imported into another. */
+@Tag("system")
+class KodamaRoundTripIT {
+
+  @TempDir private Path folder;
+
+  static LongStream seeds() {
+    return LongStream.range(0, System.getProperty("long") == null ? 3 : 25);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void shouldLoseNothing(long seed) throws Exception {
+    try (TestTeam from = new TestTeam(folder);
+        TestTeam to = new TestTeam(folder)) {
+      new RandomTeam(from, new Random(seed)).generate();
+      Path zip = from.export(Kind.KODAMA, Scope.SERVER);
+      List<String> empty = to.snapshot();
+
+      Report dryRun = to.importFrom(zip, null, true);
+      assertThat(to.snapshot()).isEqualTo(empty);
+      Report report = to.importFrom(zip);
+
+      List<String> expected = from.snapshot();
+      assertThat(to.snapshot()).containsExactlyElementsOf(expected);
+      assertThat(report.named()).as("nothing is skipped").isEqualTo(report.notes());
+      assertThat(report.json()).isEqualTo(dryRun.json());
+      assertThat(to.importFrom(zip).count(Report.Kind.MESSAGES, End.IMPORTED)).isZero();
+      assertThat(to.snapshot()).containsExactlyElementsOf(expected);
+    }
+  }
+
+  @Test
+  void shouldKeepAQuoteOfAMessageThatWasDeletedManyMessagesBefore() throws Exception {
+    try (TestTeam from = new TestTeam(folder);
+        TestTeam to = new TestTeam(folder)) {
+      UserId mei = from.user("mei", "", false);
+      RoomId room = from.room(RoomType.GROUP, "long", List.of(mei));
+      Message first = from.send(room, mei, "text", "first");
+      Placement quoting = new Placement(1L, null, false, false);
+      from.stores
+          .messages()
+          .append(
+              LongStream.range(0, 1_001)
+                  .mapToObj(
+                      i ->
+                          new Draft(
+                              room, mei, new UUID(0, i), "text", "a", from.now(), null, quoting))
+                  .toList());
+      from.change(first, mei, new Change.Delete());
+
+      to.importFrom(from.export(Kind.KODAMA, Scope.SERVER));
+
+      assertThat(to.messages(to.stores.exports().called("long").getFirst()).getLast().placement())
+          .isEqualTo(quoting);
+    }
+  }
+
+  @Test
+  void shouldLeaveTheAccountsAndSettingsOfAServerInUseAlone() throws Exception {
+    try (TestTeam from = new TestTeam(folder);
+        TestTeam configured = new TestTeam(folder);
+        TestTeam used = new TestTeam(folder)) {
+      UserId admin = from.user("mei", "mei@team.example", true);
+      UserId jo = from.user("jo", "jo@team.example", false);
+      RoomId room = from.room(RoomType.GROUP, "plans", List.of(admin, jo));
+      from.stores.rooms().putMember(room, jo, Role.ADMIN, from.now());
+      from.send(room, admin, "text", "@jo hello");
+      from.stores.settings().change(settings("There", Optional.of(7)), Actor.OPERATOR, from.now());
+      Path zip = from.export(Kind.KODAMA, Scope.SERVER);
+
+      configured
+          .stores
+          .settings()
+          .change(settings("Here", Optional.empty()), Actor.OPERATOR, from.now());
+      assertThat(configured.importFrom(zip).notes())
+          .contains(
+              "Team settings from the export: retention_days: 7",
+              "Team settings not applied, because this server has chosen its own: name: There",
+              "The new account mei is an administrator, as in the export.");
+      assertThat(configured.stores.settings().read()).isEqualTo(settings("Here", Optional.of(7)));
+
+      UserId may = used.user("may", "MEI@team.example", false);
+      used.user("jo", "another@team.example", false);
+      used.send(used.room(RoomType.GROUP, "ours", List.of(may)), may, "text", "keep me");
+      assertThat(used.importFrom(zip).notes())
+          .containsExactlyInAnyOrder(
+              "Team settings not applied, because this server already has messages: name: There, retention_days: 7",
+              "mei is an administrator in the export. The existing account may is not promoted.",
+              "The username jo is taken; the new account is jo-2.");
+      assertThat(used.account("may").admin()).isFalse();
+      assertThat(used.stores.settings().read()).isEqualTo(TeamChoices.NONE);
+      RoomId plans = used.stores.exports().called("plans").getFirst();
+      assertThat(used.messages(plans).getFirst().mentions())
+          .containsExactly(new Mention(0, 3, used.account("jo-2").userId()));
+      assertThat(used.stores.rooms().members(plans, null, 10).items())
+          .extracting(Member::role)
+          .containsExactly(Role.OWNER, Role.ADMIN);
+    }
+  }
+
+  private static TeamChoices settings(String name, Optional<Integer> retentionDays) {
+    return new TeamChoices(
+        Optional.of(name),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        retentionDays,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+}

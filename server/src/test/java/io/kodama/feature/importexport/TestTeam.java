@@ -1,0 +1,319 @@
+package io.kodama.feature.importexport;
+
+import io.kodama.app.TestServers;
+import io.kodama.core.feature.Stores;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.AppendOutcome;
+import io.kodama.core.store.ChangeStore.Change;
+import io.kodama.core.store.ChangeStore.Wanted;
+import io.kodama.core.store.MessagePage;
+import io.kodama.core.store.PageRange;
+import io.kodama.core.store.Profile;
+import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.RoomStore.NewRoom;
+import io.kodama.core.store.postgres.TestPostgres;
+import io.kodama.core.user.UserStore.NewUser;
+import io.kodama.feature.attachments.FileVaults;
+import io.kodama.feature.attachments.Quotas;
+import io.kodama.feature.attachments.Receiver;
+import io.kodama.feature.importexport.exports.ExportStore.Account;
+import io.kodama.feature.importexport.exports.Exporter;
+import io.kodama.feature.importexport.imports.Fetcher;
+import io.kodama.feature.importexport.imports.Report;
+import io.kodama.feature.users.PeopleStore;
+import io.kodama.model.Attachment;
+import io.kodama.model.Draft;
+import io.kodama.model.FileId;
+import io.kodama.model.Message;
+import io.kodama.model.Placement;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import io.kodama.platform.blob.FileVault;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.config.TeamConfig;
+import io.kodama.platform.image.Previews;
+import io.kodama.platform.runtime.Lifecycle;
+import io.kodama.platform.runtime.StartFailure;
+import io.kodama.platform.telemetry.Metrics;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The database and files of a server that is not running, for tests of import and export. */
+final class TestTeam implements AutoCloseable {
+
+  private static final AtomicLong IDS = new AtomicLong(1_000_000);
+  private static final InstantSource CLOCK = InstantSource.system();
+
+  final Stores stores;
+  private final Path folder;
+  private final Config config;
+  private final Lifecycle lifecycle = new Lifecycle();
+  private final FileVault vault;
+  private final Receiver receiver;
+  private Instant now = Instant.parse("2026-05-01T12:00:00.123Z");
+
+  TestTeam(Path parent) throws IOException, StartFailure {
+    folder = Files.createTempDirectory(parent, "team");
+    config = TestServers.config(folder, Map.of());
+    stores = Stores.open(TestPostgres.emptyDatabase(), Duration.ofSeconds(30), TestTeam::id);
+    vault = FileVaults.open(config, new Metrics(), CLOCK, lifecycle).orElseThrow().files();
+    Previews previews = new Previews(config.heifDecoders());
+    lifecycle.onStop("previews", previews::close);
+    Quotas quotas = new Quotas(stores.fileFigures(), () -> TeamConfig.DEFAULT, CLOCK);
+    receiver = new Receiver(vault, stores.files(), quotas, previews, TestTeam::id, CLOCK);
+  }
+
+  static long id() {
+    return IDS.incrementAndGet();
+  }
+
+  /** Returns a later time on each call. */
+  Instant now() {
+    now = now.plusMillis(1_001);
+    return now;
+  }
+
+  UserId user(String username, String email, boolean isAdmin) {
+    UserId user = new UserId(id());
+    stores
+        .users()
+        .createAll(List.of(new NewUser(user, username, "名 " + username.charAt(0), null, now())));
+    standing(user, Optional.of(email), Optional.of(isAdmin), Optional.empty());
+    return user;
+  }
+
+  void deactivate(UserId user) {
+    standing(user, Optional.empty(), Optional.empty(), Optional.of(true));
+  }
+
+  private void standing(
+      UserId user, Optional<String> email, Optional<Boolean> admin, Optional<Boolean> off) {
+    PeopleStore.Change change = new PeopleStore.Change(Optional.empty(), email, admin, off);
+    stores.people().change(user, change, Actor.OPERATOR, now());
+  }
+
+  Account account(String username) {
+    UserId user = stores.users().credentials(username).orElseThrow().user().userId();
+    return stores.exports().accounts(List.of(user)).getFirst();
+  }
+
+  /** The first member is the owner. */
+  RoomId room(RoomType type, @Nullable String name, List<UserId> members) {
+    RoomId room = new RoomId(id());
+    stores.rooms().create(new NewRoom(room, type, name, members.getFirst(), members, now()));
+    return room;
+  }
+
+  FileId file(RoomId room, UserId user, String name, String content) {
+    InputStream bytes = new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8));
+    try {
+      Receiver.Outcome outcome =
+          receiver.receive(new Receiver.Incoming(room, user, name, -1, bytes, null), 1 << 20);
+      return ((Receiver.Outcome.Kept) outcome).file().fileId();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  Message send(RoomId room, UserId user, String type, String text, FileId... files) {
+    return send(
+        new Draft(
+            room,
+            user,
+            UUID.randomUUID(),
+            type,
+            text,
+            now(),
+            null,
+            Placement.PLAIN,
+            List.of(files)));
+  }
+
+  Message send(Draft draft) {
+    return ((AppendOutcome.Stored) stores.messages().append(List.of(draft)).getFirst()).message();
+  }
+
+  void change(Message message, UserId user, Change change) {
+    stores
+        .changes()
+        .apply(
+            List.of(
+                new Wanted(
+                    message.roomId(), message.seq(), user, change, true, Instant.EPOCH, now())));
+  }
+
+  Path export(Exporter.Kind kind, Exporter.Scope scope) throws IOException {
+    Path zip = folder.resolve(id() + ".zip");
+    List<RoomId> rooms = stores.exports().rooms(null);
+    Exports.write(stores, config, vault, Files.newOutputStream(zip), kind, scope, rooms, _ -> {});
+    return zip;
+  }
+
+  Report importFrom(Path file, @Nullable Path people, boolean isDryRun) throws StartFailure {
+    return Imports.run(
+        stores,
+        TestTeam::id,
+        config,
+        file,
+        ZoneOffset.UTC,
+        Fetcher.NONE,
+        people,
+        isDryRun,
+        _ -> {});
+  }
+
+  Report importFrom(Path file) throws StartFailure {
+    return importFrom(file, null, false);
+  }
+
+  List<Message> messages(RoomId room) {
+    List<Message> all = new ArrayList<>();
+    MessagePage page;
+    do {
+      page = stores.messages().page(room, new PageRange.After(all.size()), 200, RoomHead.START);
+      all.addAll(page.messages());
+    } while (page.hasMore());
+    return all;
+  }
+
+  /** Describes everything that an export must preserve, with usernames in place of ids. */
+  List<String> snapshot() {
+    List<String> lines = new ArrayList<>();
+    lines.add(stores.settings().read().toString());
+    stores.exports().accounts(stores.exports().users()).forEach(one -> lines.add(describe(one)));
+    stores
+        .bots()
+        .list()
+        .forEach(
+            bot ->
+                lines.add(
+                    line(bot.username(), bot.rights().stream().sorted().toList(), bot.commands())));
+    stores
+        .emoji()
+        .all()
+        .forEach(one -> lines.add(line(one.name(), one.pictureId(), name(one.addedBy()))));
+    for (RoomId id : stores.exports().rooms(null)) {
+      Room room = stores.rooms().find(id).orElseThrow();
+      lines.add(describe(room));
+      messages(id).forEach(message -> lines.add(line(room.createdAt(), describe(message))));
+    }
+    return lines.stream().sorted().toList();
+  }
+
+  private static String line(@Nullable Object... fields) {
+    return Arrays.toString(fields);
+  }
+
+  private String name(@Nullable UserId user) {
+    return user == null ? "everyone" : stores.users().find(user).orElseThrow().username();
+  }
+
+  private String describe(Account account) {
+    Profile profile = stores.profiles().profile(account.userId());
+    Profile.WorkingHours hours = profile.workingHours();
+    List<String> pictures =
+        Stream.ofNullable(profile.pictureId())
+            .flatMap(
+                id -> Stream.of(true, false).map(large -> stores.profiles().picture(id, large)))
+            .map(bytes -> Arrays.toString(bytes.orElseThrow()))
+            .toList();
+    return line(
+        account.username(),
+        account.displayName(),
+        account.email(),
+        account.active(),
+        account.admin(),
+        account.createdAt(),
+        profile.bot(),
+        profile.reading(),
+        profile.status(),
+        hours == null
+            ? null
+            : line(hours.days().stream().sorted().toList(), hours.from(), hours.to(), hours.zone()),
+        pictures);
+  }
+
+  private String describe(Room room) {
+    return line(
+        room.createdAt(),
+        room.type(),
+        room.name(),
+        room.archived(),
+        room.membersCount(),
+        stores.retention().ruleOf(room.roomId()),
+        stores.rooms().publishers(room),
+        stores.rooms().members(room.roomId(), null, 100).items().stream()
+            .map(member -> line(member.username(), member.role(), member.joinedAt()))
+            .sorted()
+            .toList());
+  }
+
+  private String describe(Message message) {
+    var replies = message.revision().replies();
+    return line(
+        message.seq(),
+        name(message.userId()),
+        message.messageType(),
+        message.content(),
+        message.timestamp(),
+        message.placement(),
+        message.buttons(),
+        message.revision().editedAt(),
+        message.revision().pinnedAt(),
+        replies == null ? 0 : replies.count(),
+        message.mentions().stream()
+            .map(one -> line(one.from(), one.to(), name(one.userId())))
+            .toList(),
+        message.files().stream().map(this::describe).toList(),
+        message.revision().reactions().stream()
+            .map(one -> line(one.reaction(), one.count(), reactors(message, one.reaction())))
+            .toList());
+  }
+
+  private List<String> reactors(Message message, String reaction) {
+    return stores
+        .changes()
+        .reactors(message.roomId(), message.seq(), reaction, null, 100)
+        .items()
+        .stream()
+        .map(this::name)
+        .toList();
+  }
+
+  private String describe(Attachment file) {
+    try (InputStream bytes = vault.find(file.fileId()).orElseThrow().read(0, file.size())) {
+      return line(
+          file.name(),
+          file.contentType(),
+          new String(bytes.readAllBytes(), StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    lifecycle.close();
+    stores.close();
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.feature.importexport.exports;
+
+import org.jspecify.annotations.NullMarked;

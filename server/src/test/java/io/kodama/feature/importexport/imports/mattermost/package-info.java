@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.feature.importexport.imports.mattermost;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.feature.importexport.imports;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,244 @@
+package io.kodama.feature.importexport.imports.slack;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.kodama.Fuzz;
+import io.kodama.Mutations;
+import io.kodama.feature.importexport.imports.Archive;
+import io.kodama.feature.importexport.imports.Heard;
+import io.kodama.feature.importexport.imports.ImportLimitException;
+import io.kodama.feature.importexport.imports.SourceMessage;
+import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
+import io.kodama.feature.importexport.imports.SourcePerson;
+import io.kodama.feature.importexport.imports.SourceRoom;
+import io.kodama.platform.slack.EmojiNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Guests, bots, Enterprise Grid, and what an export has that Kodama does not. */
+class SlackExportTest {
+
+  private static final String DAY = "general/2026-01-01.json";
+
+  @TempDir private Path folder;
+
+  private final Map<String, byte[]> files = new LinkedHashMap<>();
+
+  SlackExportTest() {
+    put("users.json", "[{'id':'U1','name':'ivy'}]");
+    put("channels.json", "[{'id':'C1','name':'general'}]");
+  }
+
+  /** Adds a file of JSON that is written with single quotes. */
+  private void put(String name, String json) {
+    files.put(name, json.replace('\'', '"').getBytes(UTF_8));
+  }
+
+  private Heard read() throws IOException {
+    Path zip = folder.resolve("export.zip");
+    try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip))) {
+      for (var file : files.entrySet()) {
+        out.putNextEntry(new ZipEntry(file.getKey()));
+        out.write(file.getValue());
+      }
+    }
+    return Heard.from(new SlackSource(Archive.open(zip, SlackSource::isList)));
+  }
+
+  @Test
+  void shouldTellGuestsAndBotsFromMembers() throws IOException {
+    put(
+        "users.json",
+        """
+        [{'id':'U1','name':'ivy'}, {'id':'U2','name':'single','is_ultra_restricted':true},
+         {'id':'U3','name':'multi','is_restricted':true}, {'id':'U4','name':'app','is_bot':true}]""");
+    put(
+        DAY,
+        """
+        [{'user':'U8','user_profile':{'name':'partner','is_restricted':true},'text':'a','ts':'1.1'},
+         {'user':'U9','bot_id':'B9','bot_profile':{'name':'Jira'},'text':'b','ts':'1.2'},
+         {'user':'USLACKBOT','text':'c','ts':'1.3'}]""");
+
+    assertThat(read().people.values())
+        .extracting(SourcePerson::username, SourcePerson::type)
+        .containsExactly(
+            tuple("ivy", SourcePerson.Type.MEMBER),
+            tuple("single", SourcePerson.Type.GUEST),
+            tuple("multi", SourcePerson.Type.GUEST),
+            tuple("app", SourcePerson.Type.BOT),
+            tuple("partner", SourcePerson.Type.GUEST),
+            tuple("Jira", SourcePerson.Type.BOT),
+            tuple("slackbot", SourcePerson.Type.BOT));
+  }
+
+  @Test
+  void shouldNameBotsAndTheAuthorsOfFileComments() throws IOException {
+    put(
+        DAY,
+        """
+        [{'subtype':'bot_message','bot_id':'B1','text':'pushed','ts':'1.1'},
+         {'subtype':'bot_message','bot_id':'B2','text':'built','ts':'1.2'},
+         {'subtype':'bot_message','bot_id':'B2','username':'ci','text':'built','ts':'1.3'},
+         {'subtype':'file_comment','comment':{'user':'U1'},'text':'nice','ts':'1.4'},
+         {'subtype':'bot_add','bot_id':'B1','user':'U1','ts':'1.5',
+          'text':'added an integration to this channel: <https://x.example/services/B1|github>'}]""");
+
+    Heard heard = read();
+
+    assertThat(heard.messages)
+        .map(message -> heard.people.get(message.author()))
+        .extracting(SourcePerson::name, SourcePerson::type)
+        .containsExactly(
+            tuple("github", SourcePerson.Type.BOT),
+            tuple("ci", SourcePerson.Type.BOT),
+            tuple("ci", SourcePerson.Type.BOT),
+            tuple("ivy", SourcePerson.Type.MEMBER));
+  }
+
+  @Test
+  void shouldReadTheTopicAndPurpose() throws IOException {
+    put(
+        "channels.json",
+        """
+        [{'id':'C1','name':'general','topic':{'value':':rocket: Q&amp;A with <@U1>'},
+          'purpose':{'value':'See <https://w.example|the wiki>'}}]""");
+
+    assertThat(read().rooms.values())
+        .extracting(SourceRoom::description)
+        .containsExactly("🚀 Q&A with @ivy\nSee the wiki (https://w.example)");
+  }
+
+  @Test
+  void shouldKeepTheTextAndFilesOfAForwardedMessage() throws IOException {
+    put(
+        DAY,
+        """
+        [{'user':'U1','ts':'1.1','text':'see this','files':[{'id':'F1','name':'a.png'}],
+          'attachments':[{'is_share':true,'from_url':'https://x.example/p1','text':'the decision',
+            'files':[{'id':'F1','name':'a.png'},{'id':'F2','name':'b.pdf'}]}]}]""");
+    put("general/attachments/F2-b.pdf", "bytes");
+
+    Heard heard = read();
+
+    assertThat(heard.texts()).containsExactly("see this\n\n> the decision\n> https://x.example/p1");
+    assertThat(heard.messages.getFirst().files())
+        .extracting(SourceFile::name, SourceFile::path)
+        .containsExactly(tuple("a.png", null), tuple("b.pdf", "general/attachments/F2-b.pdf"));
+    assertThat(heard.skipped).isEmpty();
+  }
+
+  @Test
+  void shouldReadEveryWorkspaceOfAnEnterpriseGridExport() throws IOException {
+    files.clear();
+    put("org_users.json", "[{'id':'U1','name':'ivy'},{'id':'U2','name':'ext'}]");
+    put("channels.json", "[{'id':'C0','name':'shared'}]");
+    put("teams/acme/users.json", "[{'id':'U2','name':'ext','is_restricted':true}]");
+    put("teams/acme/channels.json", "[{'id':'C1','name':'general','is_archived':true}]");
+    put("teams/acme/groups.json", "[{'id':'G1','name':'board'}]");
+    put("teams/beta/channels.json", "[{'id':'C2','name':'general'}]");
+    for (String room :
+        List.of("shared", "teams/acme/general", "teams/beta/general", "teams/beta/shared")) {
+      put(room + "/2026-01-01.json", "[{'user':'U1','text':'%s','ts':'1.1'}]".formatted(room));
+    }
+
+    Heard heard = read();
+
+    assertThat(heard.rooms.values())
+        .extracting(SourceRoom::name, SourceRoom::kind, SourceRoom::archived)
+        .containsExactly(
+            tuple("shared", SourceRoom.Kind.CHANNEL, false),
+            tuple("general (acme)", SourceRoom.Kind.CHANNEL, true),
+            tuple("board", SourceRoom.Kind.GROUP, false),
+            tuple("general (beta)", SourceRoom.Kind.CHANNEL, false),
+            tuple("shared", SourceRoom.Kind.GROUP, false));
+    assertThat(heard.messages)
+        .extracting(SourceMessage::room)
+        .containsExactly("slack:C0", "slack:C1", "slack:C2", "slack:teams/beta/shared");
+    assertThat(heard.people.values())
+        .extracting(SourcePerson::type)
+        .containsExactly(SourcePerson.Type.MEMBER, SourcePerson.Type.GUEST);
+    assertThat(heard.skipped).isEmpty();
+  }
+
+  @Test
+  void shouldCountAndNameWhatItSkips() throws IOException {
+    put("users.json", "[{'name':'no id'}]");
+    put(
+        DAY,
+        "[{'user':'U1','text':'a','ts':'1.1','reactions':[{'name':'+1','users':['U1'],'count':2}]}]");
+    put("FC:F0123:Plan/2026-01-01.json", "[{'user':'U1','text':'a comment','ts':'1.1'}]");
+    put("canvases.json", "[{'id':'F0123','title':'Plan'}]");
+    put("lists.json", "[]");
+    put("general/2026-01-01 (1).json", "[]");
+
+    Heard heard = read();
+
+    assertThat(heard.rooms).containsOnlyKeys("slack:C1");
+    assertThat(heard.skipped)
+        .satisfiesExactly(
+            line -> assertThat(line).startsWith("PEOPLE: users.json, record 1"),
+            line -> assertThat(line).startsWith("REACTIONS: " + DAY).contains(":+1:"),
+            line ->
+                assertThat(line).startsWith("MESSAGES: FC:F0123:Plan/2026-01-01.json, record 1"),
+            line -> assertThat(line).startsWith("OTHER: canvases.json, record 1 (Plan)"),
+            line -> assertThat(line).startsWith("OTHER: general/2026-01-01 (1).json"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"users.json", "channels.json", "emoji.json", "canvases.json", DAY})
+  void shouldRefuseAnOversizedRecordInAnyFile(String file) {
+    put(file, "[{'a':[" + "0,".repeat(1_000_000) + "0]}]");
+
+    assertThatThrownBy(this::read)
+        .isInstanceOf(ImportLimitException.class)
+        .hasMessageContaining(file);
+  }
+
+  @Test
+  void shouldNotRepeatALongNameForEachMention() {
+    put("users.json", "[{'id':'U1','name':'%s'}]".formatted("n".repeat(1_000_000)));
+    put(DAY, "[{'user':'U1','ts':'1.1','text':'%s'}]".formatted("<@U1>".repeat(10_000)));
+
+    Fuzz.capped("mentions", () -> assertThat(read().messages).hasSize(1));
+  }
+
+  @Test
+  void shouldImportOrReportEveryMessageOfADamagedExport() {
+    assertThat(EmojiNames.emoji("+1")).isPresent(); // loads the emoji outside the caps
+    String message =
+        """
+        {"user":"U1","bot_id":"B1","text":"<@U1> :+1:","ts":"1.1","thread_ts":"1.0","edited":{"ts":"2"},
+         "reactions":[{"name":"+1","users":["U1"],"count":1}],"files":[{"id":"F1","name":"a"}],
+         "attachments":[{"is_share":true,"text":"b"}]}""";
+    String room =
+        "[{\"id\":\"C1\",\"name\":\"general\",\"members\":[\"U1\"],\"topic\":{\"value\":\"t\"}}]";
+    Fuzz.seeds(
+        random -> {
+          files.put("users.json", Mutations.json(random, "[{\"id\":\"U1\",\"profile\":{}}]"));
+          files.put("channels.json", Mutations.json(random, room));
+          files.put("emoji.json", Mutations.json(random, "{\"a\":\"alias:b\"}"));
+          files.put(DAY, Mutations.json(random, "[" + message + "]"));
+
+          Heard heard = read();
+
+          long skipped = heard.skipped.stream().filter(line -> line.contains(DAY)).count();
+          assertThat(heard.messages.size() + skipped).isPositive();
+          assertThat(heard.messages)
+              .allMatch(one -> heard.people.containsKey(one.author()))
+              .allMatch(one -> heard.rooms.containsKey(one.room()));
+        });
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.feature.importexport.imports.slack;
+
+import org.jspecify.annotations.NullMarked;

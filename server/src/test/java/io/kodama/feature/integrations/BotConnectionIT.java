@@ -1,0 +1,124 @@
+package io.kodama.feature.integrations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.app.Server;
+import io.kodama.app.TestServers;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.WebSocket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A bot on a live connection of a whole server. */
+@Tag("system")
+class BotConnectionIT {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  @TempDir private Path folder;
+
+  private final HttpClient http = HttpClient.newHttpClient();
+
+  private static final class Ear implements WebSocket.Listener {
+
+    final List<String> heard = new CopyOnWriteArrayList<>();
+    final AtomicInteger closed = new AtomicInteger();
+    private final StringBuilder frame = new StringBuilder();
+
+    @Override
+    public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean last) {
+      frame.append(part);
+      if (last) {
+        heard.add(frame.toString());
+        frame.setLength(0);
+      }
+      socket.request(1);
+      return null;
+    }
+
+    @Override
+    public @Nullable CompletionStage<?> onClose(WebSocket socket, int code, String reason) {
+      closed.set(code);
+      return null;
+    }
+
+    private boolean hasHeard(String what) {
+      return heard.stream().anyMatch(text -> text.contains(what));
+    }
+  }
+
+  private JsonNode post(String url, String token, Map<String, ?> body) {
+    try {
+      HttpRequest request =
+          HttpRequest.newBuilder(URI.create(url))
+              .header("Authorization", "Bearer " + token)
+              .POST(BodyPublishers.ofString(JSON.writeValueAsString(body)))
+              .build();
+      return JSON.readTree(http.send(request, BodyHandlers.ofString()).body());
+    } catch (IOException | InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private WebSocket connect(Server server, String token, Ear ear) {
+    URI url = URI.create(server.url().toString().replaceFirst("^http", "ws") + "/ws");
+    WebSocket socket = http.newWebSocketBuilder().buildAsync(url, ear).join();
+    socket.sendText(
+        "{\"type\":\"hello\",\"token\":\"%s\",\"device_id\":\"program\"}".formatted(token), true);
+    return socket;
+  }
+
+  @Test
+  void shouldHearAndWriteUntilItsTokenEnds() throws Exception {
+    TestServers.installation(folder);
+    try (Server server = Server.start(TestServers.config(folder, Map.of()))) {
+      String api = server.url() + "/api/v1";
+      Map<String, String> ann = Map.of("username", "ann", "password", "correct horse battery");
+      String token = post(api + "/auth/register", "", ann).get("access_token").textValue();
+      JsonNode bot =
+          post(api + "/admin/bots", token, Map.of("username", "deploy", "display_name", "Deploy"));
+      String user = bot.get("user_id").textValue();
+      String room =
+          post(
+                  api + "/rooms",
+                  token,
+                  Map.of("room_type", "group", "name", "Ship", "member_ids", List.of(user)))
+              .get("room_id")
+              .textValue();
+
+      Ear ear = new Ear();
+      WebSocket socket = connect(server, bot.get("token").textValue(), ear);
+      await().until(() -> ear.hasHeard("\"welcome\""));
+      socket.sendText(
+          """
+          {"type":"send","room_id":"%s","client_id":"0b8a9b6c-3c56-4b5e-9d5e-0d6f7a3c1e2f","content":"ready"}"""
+              .formatted(room),
+          true);
+      await().until(() -> ear.hasHeard("\"ready\""));
+
+      post(api + "/admin/bots/" + user + "/token", token, Map.of());
+      await().until(() -> ear.closed.get() == 4401);
+
+      Ear late = new Ear();
+      connect(server, bot.get("token").textValue(), late);
+      await().until(() -> late.closed.get() == 4401);
+      assertThat(late.heard).isEmpty();
+    }
+  }
+}

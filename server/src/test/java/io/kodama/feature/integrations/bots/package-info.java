@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.feature.integrations.bots;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,234 @@
+package io.kodama.feature.integrations.outgoing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.kodama.app.Installation;
+import io.kodama.app.Server;
+import io.kodama.app.TestServers;
+import io.kodama.core.feature.Stores;
+import io.kodama.core.store.postgres.PostgresMessageStore;
+import io.kodama.model.Draft;
+import io.kodama.model.RoomId;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.outbound.StandardWebhook;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Another program that hears what is said, and is not always there. */
+@Tag("system")
+class CalloutsIT {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** Shared by the tests that allow calls to the loopback address. Each uses its own room. */
+  private static Server server;
+
+  private static Installation installation;
+
+  private final String username = "u" + UUID.randomUUID().toString().substring(0, 8);
+
+  private final HttpClient http = HttpClient.newHttpClient();
+  private final List<String> heard = new CopyOnWriteArrayList<>();
+  private volatile boolean refusing;
+  private HttpServer program;
+  private volatile String secret = "";
+  private String api = "";
+  private String token = "";
+  private String room = "";
+
+  @BeforeAll
+  static void startServer(@TempDir Path folder) throws Exception {
+    TestServers.installation(folder);
+    Config config = TestServers.config(folder, Map.of("push.private-networks", "127.0.0.0/8"));
+    server = Server.start(config);
+    installation = Installation.open(config);
+  }
+
+  @AfterAll
+  static void stopServer() throws Exception {
+    installation.close();
+    server.close();
+  }
+
+  @BeforeEach
+  void listen() throws IOException {
+    program = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    program.createContext("/", this::hear);
+    program.start();
+  }
+
+  @AfterEach
+  void stop() {
+    program.stop(0);
+    http.shutdownNow();
+  }
+
+  private void hear(HttpExchange call) throws IOException {
+    byte[] body = call.getRequestBody().readAllBytes();
+    var headers = call.getRequestHeaders();
+    String signature =
+        StandardWebhook.signature(
+            StandardWebhook.key(secret),
+            headers.getFirst("webhook-id"),
+            headers.getFirst("webhook-timestamp"),
+            body);
+    boolean isRefused = refusing;
+    if (!isRefused && signature.equals(headers.getFirst("webhook-signature"))) {
+      JsonNode event = JSON.readTree(body);
+      heard.add(event.get("type").textValue() + " " + event.at("/data/content").textValue());
+    }
+    call.sendResponseHeaders(isRefused ? 503 : 204, -1);
+    call.close();
+  }
+
+  private JsonNode call(String method, String path, Object body) {
+    try {
+      HttpRequest request =
+          HttpRequest.newBuilder(URI.create(api + path))
+              .header("Authorization", "Bearer " + token)
+              .method(method, BodyPublishers.ofString(JSON.writeValueAsString(body)))
+              .build();
+      return JSON.readTree(http.send(request, BodyHandlers.ofString()).body());
+    } catch (IOException | InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private void open(Server at) {
+    api = at.url() + "/api/v1";
+    token =
+        call("POST", "/auth/register", Map.of("username", username, "password", "correct horse"))
+            .get("access_token")
+            .textValue();
+    room =
+        "/rooms/"
+            + call("POST", "/rooms", Map.of("room_type", "group", "name", "Tea"))
+                .get("room_id")
+                .textValue();
+    String url = "http://127.0.0.1:%d/chat".formatted(program.getAddress().getPort());
+    JsonNode added = call("POST", room + "/listeners", Map.of("url", url));
+    secret = added.get("secret").textValue();
+  }
+
+  private void say(String text) {
+    call(
+        "POST",
+        room + "/messages",
+        Map.of("client_id", UUID.randomUUID().toString(), "content", text));
+  }
+
+  private JsonNode listener() {
+    return call("GET", room + "/listeners", Map.of()).at("/listeners/0");
+  }
+
+  @Test
+  void shouldTellEverythingInItsOrderAlsoAfterTheProgramWasAway() {
+    refusing = true;
+    open(server);
+
+    say("one");
+    await().until(() -> listener().has("error"));
+    assertThat(listener().get("error").textValue()).startsWith("503");
+    say("two");
+    say("three");
+    refusing = false;
+    await().until(() -> !heard.isEmpty() || skipBackoff());
+    await()
+        .until(
+            () ->
+                heard.equals(
+                    List.of(
+                        "message.created one", "message.created two", "message.created three")));
+
+    call("PATCH", room + "/messages/2", Map.of("content", "two and a half"));
+    await().until(() -> heard.contains("message.changed two and a half"));
+    assertThat(listener().has("error")).isFalse();
+  }
+
+  /** Makes a webhook that waits for a retry due now. Returns false while a delivery is running. */
+  private static boolean skipBackoff() {
+    ListenerStore listeners = installation.stores().listeners();
+    Instant now = Instant.now();
+    // Later than the first retries, and earlier than the end of a running delivery's lease.
+    Instant later = now.plusSeconds(60);
+    Optional<ListenerStore.Task> task = listeners.take(later, later, new Slots().excluded());
+    task.ifPresent(taken -> listeners.release(taken, now));
+    return task.isPresent();
+  }
+
+  @Test
+  void shouldKeepWhatWasNotHeardWithinADay() {
+    refusing = true;
+    open(server);
+
+    sayTwoDaysAgo("too late");
+    await().until(() -> listener().get("untold").longValue() == 1);
+    refusing = false;
+    say("on time");
+    await().until(() -> heard.equals(List.of("message.created on time")));
+
+    String untold = room + "/listeners/" + listener().get("listener_id").textValue() + "/untold";
+    JsonNode one = call("GET", untold, Map.of()).at("/untold/0");
+    assertThat(one.get("seq").longValue()).isEqualTo(1);
+    assertThat(one.get("error").textValue()).startsWith("503");
+    call("POST", untold, Map.of());
+    await().until(() -> heard.contains("message.created too late"));
+    await().until(() -> listener().get("untold").longValue() == 0);
+  }
+
+  private void sayTwoDaysAgo(String text) {
+    Stores stores = installation.stores();
+    RoomId id = RoomId.parse(room.substring(room.lastIndexOf('/') + 1)).orElseThrow();
+    new PostgresMessageStore(stores.database(), installation.ids())
+        .append(
+            List.of(
+                new Draft(
+                    id,
+                    stores.users().credentials(username).orElseThrow().user().userId(),
+                    UUID.randomUUID(),
+                    "text",
+                    text,
+                    Instant.now().minus(Duration.ofDays(2)),
+                    null)));
+  }
+
+  @Test
+  void shouldCallNobodyBehindTheFirewallUnlessToldTo(@TempDir Path folder) throws Exception {
+    TestServers.installation(folder);
+    try (Server strict = Server.start(TestServers.config(folder, Map.of()))) {
+      open(strict);
+
+      say("one");
+
+      await().until(() -> listener().has("error"));
+      assertThat(listener().get("error").textValue()).contains("push.private-networks");
+      assertThat(heard).isEmpty();
+    }
+  }
+}

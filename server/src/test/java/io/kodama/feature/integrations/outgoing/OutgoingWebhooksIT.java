@@ -1,0 +1,133 @@
+package io.kodama.feature.integrations.outgoing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.app.api.ApiFixture;
+import io.kodama.app.api.Person;
+import io.kodama.app.api.Reply;
+import io.kodama.model.RoomId;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Ownership of outgoing webhooks through the API. Nothing delivers their events here. */
+class OutgoingWebhooksIT {
+
+  private static final String URL = "http://127.0.0.1:1/private-token";
+
+  private final ApiFixture api = ApiFixture.shared();
+  private final Person owner = api.person();
+  private final Person creator = api.person();
+  private final Person member = api.person();
+  private final RoomId room = api.group(owner, creator, member);
+  private final String path = "/rooms/" + room;
+  private final String membership = path + "/members/" + creator.id();
+  private final String account = "/admin/users/" + creator.id();
+  private String webhook = "";
+
+  @BeforeEach
+  void createWebhook() {
+    setRole("admin");
+    webhook =
+        path
+            + "/listeners/"
+            + creator.post(path + "/listeners", Map.of("url", URL)).text("listener_id");
+  }
+
+  private void setRole(String role) {
+    assertThat(owner.put(membership, Map.of("role", role)).status()).isEqualTo(204);
+  }
+
+  private JsonNode state() {
+    return owner.get(path + "/listeners").json().at("/listeners/0");
+  }
+
+  private JsonNode lastAudited(String action) {
+    return api.admin().get("/admin/audit?limit=1&action=" + action).json().at("/entries/0");
+  }
+
+  enum Loss {
+    LEAVES,
+    IS_REMOVED,
+    IS_DEMOTED,
+    IS_DEACTIVATED,
+    IS_DELETED
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldPauseUntilAnAdminConfirms(Loss loss) {
+    assertThat(state().has("paused")).isFalse();
+
+    Reply lost =
+        switch (loss) {
+          case LEAVES -> creator.post(path + "/leave");
+          case IS_REMOVED -> owner.delete(membership);
+          case IS_DEMOTED -> owner.put(membership, Map.of("role", "member"));
+          case IS_DEACTIVATED -> api.admin().patch(account, Map.of("deactivated", true));
+          case IS_DELETED -> api.admin().delete(account);
+        };
+    assertThat(lost.status()).as(lost.body()).isIn(200, 204);
+    if (loss != Loss.IS_DELETED) {
+      api.admin().patch(account, Map.of("deactivated", false));
+      setRole("admin");
+    }
+    assertThat(state().path("paused").asText()).isEqualTo("owner_lost_access");
+
+    assertThat(member.post(webhook + "/confirm").status()).isEqualTo(403);
+    assertThat(owner.post(webhook + "/confirm").status()).isEqualTo(204);
+    assertThat(state().has("paused")).isFalse();
+    assertThat(state().get("user_id").asText()).isEqualTo(owner.id());
+    assertThat(lastAudited("listener_confirmed").toString())
+        .contains(owner.id(), room.toString(), URL);
+  }
+
+  @Test
+  void shouldStayActiveWhileItsOwnerIsAnAdmin() {
+    RoomId other = api.group(creator);
+    creator.post("/rooms/" + other + "/leave");
+    setRole("owner");
+    creator.put(path + "/members/" + owner.id(), Map.of("role", "owner"));
+
+    assertThat(state().has("paused")).isFalse();
+  }
+
+  @Test
+  void shouldFollowTheAdminWhoTookItOver() {
+    assertThat(owner.post(webhook + "/confirm").status()).isEqualTo(204);
+    setRole("member");
+    assertThat(state().has("paused")).isFalse();
+
+    owner.post(path + "/leave");
+    assertThat(member.get(path + "/integrations").json().at("/outgoing_webhooks/0/paused").asText())
+        .isEqualTo("owner_lost_access");
+  }
+
+  @Test
+  void shouldNotBeConfirmedThroughAnotherRoom() {
+    String elsewhere = webhook.replace(path, "/rooms/" + api.group(member));
+
+    assertThat(member.post(elsewhere + "/confirm").status()).isEqualTo(404);
+  }
+
+  @Test
+  void shouldBeVisibleToMembersWithoutItsUrl() {
+    Reply seen = member.get(path + "/integrations");
+
+    assertThat(seen.json().at("/outgoing_webhooks/0").fieldNames())
+        .toIterable()
+        .containsExactlyInAnyOrder("listener_id", "user_id", "created_at");
+    assertThat(api.person().get(path + "/integrations").status()).isEqualTo(404);
+  }
+
+  @Test
+  void shouldAuditCreationAndDeletion() {
+    owner.delete(webhook);
+
+    assertThat(lastAudited("listener_added").toString()).contains(creator.id(), URL);
+    assertThat(lastAudited("listener_removed").toString()).contains(owner.id(), URL);
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.feature.integrations.outgoing;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.feature.mcp;
+
+import org.jspecify.annotations.NullMarked;

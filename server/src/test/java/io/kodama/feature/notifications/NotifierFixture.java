@@ -1,0 +1,296 @@
+package io.kodama.feature.notifications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.kodama.core.presence.Presence.Session;
+import io.kodama.core.presence.Presence.Status;
+import io.kodama.core.presence.memory.MemoryPresence;
+import io.kodama.core.receipts.memory.MemoryReceipts;
+import io.kodama.core.room.PostgresRoomStore;
+import io.kodama.core.store.ChangeStore.Change;
+import io.kodama.core.store.ChangeStore.Wanted;
+import io.kodama.core.store.RoomStore.NewRoom;
+import io.kodama.core.store.postgres.PostgresChangeStore;
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.PostgresMessageStore;
+import io.kodama.core.store.postgres.TestPostgres;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserStore.NewUser;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.notifications.push.NoticeQueue;
+import io.kodama.feature.notifications.push.memory.MemoryNoticeQueue;
+import io.kodama.feature.notifications.store.DeviceStore;
+import io.kodama.feature.notifications.store.DeviceStore.Payload;
+import io.kodama.feature.notifications.store.DeviceStore.Subscription;
+import io.kodama.feature.notifications.store.Follower;
+import io.kodama.feature.notifications.store.Follower.Purpose;
+import io.kodama.feature.notifications.store.NoticeStore;
+import io.kodama.feature.notifications.store.NoticeStore.Due;
+import io.kodama.model.DeviceId;
+import io.kodama.model.Draft;
+import io.kodama.model.Placement;
+import io.kodama.model.PushKind;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import io.kodama.platform.config.PresenceConfig;
+import io.kodama.platform.config.PushConfig;
+import io.kodama.platform.config.PushConfig.Contents;
+import io.kodama.platform.telemetry.Metrics;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/** A notifier on a database of its own, with a service that remembers. */
+final class NotifierFixture implements AutoCloseable {
+
+  static final DeviceId PHONE = new DeviceId("phone");
+
+  /** How far the manual clock advances between two runs of the notifier. */
+  private static final Duration STEP = Duration.ofMillis(250);
+
+  final PostgresDatabase database = TestPostgres.migrated();
+  final AtomicLong ids = new AtomicLong(1_000);
+  final UserStore users = new UserStore(database);
+  final PostgresRoomStore rooms = new PostgresRoomStore(database);
+  final PostgresMessageStore messages = new PostgresMessageStore(database, ids::incrementAndGet);
+  final DeviceStore devices = new DeviceStore(database);
+  final MemoryReceipts receipts = new MemoryReceipts(System::nanoTime);
+  final MemoryPresence presence =
+      new MemoryPresence(
+          new PresenceConfig(Duration.ofMinutes(1), Duration.ZERO), 1, InstantSource.system());
+  final Metrics metrics = new Metrics();
+  final RecordingService service = new RecordingService();
+  private final Duration wait;
+  private final Duration pause;
+  private final boolean manual;
+
+  /** Ahead of the database's clock, which sets the time at which a new notification is due. */
+  private final Instant origin =
+      Instant.now().plus(Duration.ofMinutes(30)).truncatedTo(ChronoUnit.MILLIS);
+
+  private final AtomicLong elapsedNanos = new AtomicLong();
+  private Notifier notifier;
+
+  private NotifierFixture(Duration wait, Duration pause, boolean manual) {
+    this.wait = wait;
+    this.pause = pause;
+    this.manual = manual;
+    this.notifier = start();
+  }
+
+  /** Returns a fixture whose clock and notifier run only in {@link #run} and {@link #runUntil}. */
+  static NotifierFixture manual(Duration wait, Duration pause) {
+    return new NotifierFixture(wait, pause, true);
+  }
+
+  /** Returns a fixture whose notifier runs on its own threads with the system clock. */
+  static NotifierFixture started(Duration wait, Duration pause) {
+    return new NotifierFixture(wait, pause, false);
+  }
+
+  Instant now() {
+    return manual ? origin.plusNanos(elapsedNanos.get()) : Instant.now();
+  }
+
+  private long nanoTime() {
+    return manual ? elapsedNanos.get() : System.nanoTime();
+  }
+
+  /** Advances the clock, then sends every notification that is due. */
+  void run(Duration after) {
+    elapsedNanos.addAndGet(after.toNanos());
+    try {
+      notifier.runOnce();
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  /** Runs the notifier until the condition holds, for at most five minutes of the manual clock. */
+  void runUntil(BooleanSupplier condition) {
+    Instant deadline = now().plus(Duration.ofMinutes(5));
+    while (!condition.getAsBoolean()) {
+      assertThat(now()).as("the condition holds before the deadline").isBefore(deadline);
+      run(STEP);
+    }
+  }
+
+  /** Sends each batch on the thread that enqueues it. */
+  private static final class DirectQueue implements NoticeQueue {
+    private final Map<PushKind, Handler> handlers = new EnumMap<>(PushKind.class);
+
+    @Override
+    public boolean put(PushKind kind, List<Due> notices) throws InterruptedException {
+      Objects.requireNonNull(handlers.get(kind)).send(notices);
+      return true;
+    }
+
+    @Override
+    public void open(PushKind kind, Handler handler) {
+      handlers.put(kind, handler);
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  private Notifier start() {
+    PushConfig config =
+        new PushConfig(
+            wait,
+            pause,
+            Duration.ofDays(1),
+            Contents.ALL,
+            "mailto:a@example.com",
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            false);
+    Notifier started =
+        new Notifier(
+            new Notifier.Ports(
+                new Follower(database, Purpose.PUSH),
+                new NoticeStore(database),
+                devices,
+                users,
+                receipts,
+                presence,
+                manual ? new DirectQueue() : new MemoryNoticeQueue()),
+            List.of(service),
+            config,
+            this::now,
+            this::nanoTime,
+            metrics);
+    if (!manual) {
+      started.start();
+    }
+    return started;
+  }
+
+  /** Decides when told to, in place of a notifier that is stopped. */
+  Decider decider() {
+    return new Decider(
+        new Follower(database, Purpose.PUSH),
+        new NoticeStore(database),
+        receipts,
+        presence,
+        new FirstSeen(wait),
+        Duration.ofDays(1),
+        this::now,
+        this::nanoTime,
+        metrics);
+  }
+
+  void stop() {
+    notifier.close();
+  }
+
+  void startAgain() {
+    notifier = start();
+  }
+
+  /** New users with a phone each, and something else that is connected. */
+  List<UserId> people(int count) {
+    List<UserId> people =
+        users
+            .createAll(
+                IntStream.range(0, count)
+                    .mapToObj(i -> ids.incrementAndGet())
+                    .map(id -> new NewUser(new UserId(id), "user" + id, "User " + id, null, now()))
+                    .toList())
+            .stream()
+            .map(User::userId)
+            .toList();
+    people.forEach(this::subscribe);
+    people.forEach(user -> presence.connect(laptop(user)));
+    return people;
+  }
+
+  private static Session laptop(UserId user) {
+    return new Session(user, new DeviceId("laptop"), "gateway", user.value());
+  }
+
+  /** From now on nothing of theirs is connected. */
+  void leave(List<UserId> people) {
+    people.forEach(user -> presence.disconnect(laptop(user)));
+    await()
+        .until(
+            () ->
+                presence.statuses(people).toCompletableFuture().join().stream()
+                    .noneMatch(Status::online));
+  }
+
+  void subscribe(UserId user) {
+    subscribe(user, Payload.NOTIFICATION);
+  }
+
+  void subscribe(UserId user, Payload payload) {
+    devices.subscribe(
+        user,
+        PHONE,
+        null,
+        new Subscription(PushKind.FCM, "token-" + user, null, null, "en", payload),
+        now());
+  }
+
+  RoomId room(RoomType type, List<UserId> members) {
+    RoomId room = new RoomId(ids.incrementAndGet());
+    if (type == RoomType.DIRECT) {
+      rooms.direct(room, members.get(0), members.get(1), now());
+    } else {
+      rooms.create(new NewRoom(room, type, "Hanami", members.getFirst(), members, now()));
+    }
+    return room;
+  }
+
+  /** Several are stored together, as nobody can then be told of the first alone. */
+  void say(RoomId room, UserId writer, String... contents) {
+    messages.append(
+        Arrays.stream(contents)
+            .map(
+                content -> new Draft(room, writer, UUID.randomUUID(), "text", content, now(), null))
+            .toList());
+  }
+
+  void say(RoomId room, UserId writer, String content, Placement placement) {
+    messages.append(
+        List.of(
+            new Draft(room, writer, UUID.randomUUID(), "text", content, now(), null, placement)));
+  }
+
+  void delete(RoomId room, long seq, UserId writer) {
+    change(room, seq, writer, new Change.Delete());
+  }
+
+  void edit(RoomId room, long seq, UserId writer, String content) {
+    change(room, seq, writer, new Change.Edit(content, null));
+  }
+
+  private void change(RoomId room, long seq, UserId writer, Change change) {
+    Instant now = now();
+    new PostgresChangeStore(database)
+        .apply(List.of(new Wanted(room, seq, writer, change, false, Instant.EPOCH, now)));
+  }
+
+  @Override
+  public void close() {
+    notifier.close();
+    presence.close();
+    metrics.close();
+    database.close();
+  }
+}

@@ -1,0 +1,54 @@
+package io.kodama.feature.notifications;
+
+import io.kodama.feature.notifications.push.Notification;
+import io.kodama.feature.notifications.push.PushService;
+import io.kodama.feature.notifications.store.DeviceStore.Payload;
+import io.kodama.feature.notifications.store.DeviceStore.Subscription;
+import io.kodama.model.PushKind;
+import io.kodama.model.RoomId;
+import io.kodama.platform.outbound.PushOutcome;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Remembers what it is given, and answers as told; accepts when told nothing. */
+final class RecordingService implements PushService {
+
+  final List<Notification> asked = new CopyOnWriteArrayList<>();
+  final List<Subscription> devices = new CopyOnWriteArrayList<>();
+
+  /** When it was first asked about each room, by {@link System#nanoTime}. */
+  final Map<RoomId, Long> askedNanos = new ConcurrentHashMap<>();
+
+  final Queue<PushOutcome> answers = new ConcurrentLinkedQueue<>();
+
+  @Override
+  public PushKind kind() {
+    return PushKind.FCM;
+  }
+
+  @Override
+  public String host(Subscription device) {
+    return "host";
+  }
+
+  @Override
+  public boolean keepsOne(Subscription device) {
+    return device.payload() == Payload.NOTIFICATION;
+  }
+
+  @Override
+  public PushOutcome send(Subscription device, Notification notification) {
+    devices.add(device);
+    askedNanos.putIfAbsent(notification.roomId(), System.nanoTime());
+    asked.add(notification);
+    PushOutcome answer = answers.poll();
+    return answer == null ? new PushOutcome.Accepted() : answer;
+  }
+
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,30 @@
+package io.kodama.feature.notifications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class WordingTest {
+
+  @Test
+  void shouldSayAsMuchAsItMay() {
+    assertThat(Wording.of("en").body(1, null, null)).isEqualTo("New message");
+    assertThat(Wording.of("en").body(3, null, null)).isEqualTo("3 new messages");
+    assertThat(Wording.of("en").body(1, "Ann", null)).isEqualTo("Ann wrote a message");
+    assertThat(Wording.of("en").body(3, "Ann", "on my\n way"))
+        .isEqualTo("3 new messages, Ann: on my way");
+    assertThat(Wording.of("ja").body(1, "桜", null)).isEqualTo("桜さんからのメッセージ");
+    assertThat(Wording.of("ja").body(2, "桜", "100%です")).isEqualTo("新着2件 桜: 100%です");
+  }
+
+  @Test
+  void shouldSayWhatIsNewInAllRooms() {
+    assertThat(Wording.of("en").total(12, 3)).isEqualTo("12 new messages in 3 rooms");
+    assertThat(Wording.of("ja").total(12, 3)).isEqualTo("3件の会話に新着メッセージ計12件");
+  }
+
+  @Test
+  void shouldQuoteTheBeginningOfALongMessageOnly() {
+    assertThat(Wording.of("en").body(1, null, "🌸".repeat(201))).isEqualTo("🌸".repeat(200) + "…");
+  }
+}

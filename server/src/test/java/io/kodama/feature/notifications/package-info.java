@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.feature.notifications;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,175 @@
+package io.kodama.feature.notifications.push.apns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.feature.notifications.push.http.Samples;
+import io.kodama.feature.notifications.push.http.StandIn;
+import io.kodama.feature.notifications.push.http.StandIn.Request;
+import io.kodama.feature.notifications.push.http.Tokens;
+import io.kodama.feature.notifications.store.DeviceStore.Subscription;
+import io.kodama.model.PushKind;
+import io.kodama.platform.config.PushConfig.Apns;
+import io.kodama.platform.outbound.PushOutcome;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ApnsServiceIT {
+
+  private static final Instant NOON = Instant.parse("2026-05-01T12:00:00Z");
+  private static final Subscription IPHONE =
+      new Subscription(PushKind.APNS, "00fc13adff785122", null, null, "ja");
+
+  private static StandIn standIn;
+  private static KeyPair keys;
+  private static Path keyFile;
+
+  private final AtomicReference<Instant> clock = new AtomicReference<>(NOON);
+  private ApnsService service;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws Exception {
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+    generator.initialize(256);
+    keys = generator.generateKeyPair();
+    keyFile = Files.writeString(folder.resolve("key.p8"), Tokens.pem(keys));
+    standIn = new StandIn(folder);
+  }
+
+  @AfterAll
+  static void stop() {
+    standIn.close();
+  }
+
+  @BeforeEach
+  void open() throws Exception {
+    standIn.forget();
+    service =
+        new ApnsService(
+            standIn.client(),
+            new Apns(keyFile, "ABC123DEFG", "DEF123GHIJ", "com.example.kodama", standIn.url()),
+            clock::get);
+  }
+
+  @AfterEach
+  void close() {
+    service.close();
+  }
+
+  private String bearer() throws InterruptedException {
+    return standIn.take().header("authorization").substring("bearer ".length());
+  }
+
+  @Test
+  void shouldSendByHttp2WithATokenOfOurs() throws Exception {
+    assertThat(service.send(IPHONE, Samples.NOTIFICATION)).isEqualTo(new PushOutcome.Accepted());
+
+    Request request = standIn.take();
+    assertThat(request.version()).isEqualTo("HTTP_2");
+    assertThat(request.method()).isEqualTo("POST");
+    assertThat(request.path()).isEqualTo("/3/device/00fc13adff785122");
+    assertThat(request.header("apns-topic")).isEqualTo("com.example.kodama");
+    assertThat(request.header("apns-push-type")).isEqualTo("alert");
+    assertThat(request.header("apns-priority")).isEqualTo("10");
+    assertThat(request.header("apns-expiration"))
+        .isEqualTo(Long.toString(NOON.plus(Duration.ofHours(2)).getEpochSecond()));
+    assertThat(request.header("apns-collapse-id")).isEqualTo("room-5");
+    Tokens.Opened token =
+        Tokens.open(
+            request.header("authorization").substring("bearer ".length()), keys.getPublic());
+    assertThat(token.header()).hasToString("{\"alg\":\"ES256\",\"kid\":\"ABC123DEFG\"}");
+    assertThat(token.claims())
+        .hasToString("{\"iss\":\"DEF123GHIJ\",\"iat\":" + NOON.getEpochSecond() + "}");
+    assertThat(request.text())
+        .isEqualTo(
+            "{\"aps\":{\"alert\":{\"title\":\"花見\",\"body\":\"3 new messages, Ann: on my way\"},"
+                + "\"sound\":\"default\",\"thread-id\":\"room-5\"},"
+                + "\"room_id\":\"5\",\"seq\":\"12\",\"count\":\"3\"}");
+  }
+
+  @Test
+  void shouldTellOfOtherRoomsToo() throws Exception {
+    service.send(IPHONE, Samples.LONGEST);
+
+    Request request = standIn.take();
+    assertThat(request.text()).contains("\"subtitle\":\"50件の会話に新着メッセージ計5000件\",");
+    assertThat(request.body()).hasSizeLessThan(Samples.LONGEST_PAYLOAD);
+    assertThat(request.header("apns-collapse-id")).hasSizeLessThan(64);
+  }
+
+  @Test
+  void shouldKeepATokenForAsLongAsAppleWants() throws Exception {
+    service.send(IPHONE, Samples.NOTIFICATION);
+    clock.set(NOON.plus(Duration.ofMinutes(39)));
+    service.send(IPHONE, Samples.NOTIFICATION);
+    clock.set(NOON.plus(Duration.ofMinutes(41)));
+    service.send(IPHONE, Samples.NOTIFICATION);
+
+    String first = bearer();
+    assertThat(bearer()).isEqualTo(first);
+    assertThat(bearer()).isNotEqualTo(first);
+  }
+
+  private PushOutcome answerTo(int status, String body) throws InterruptedException {
+    standIn.willAnswer(status, body);
+    return service.send(IPHONE, Samples.NOTIFICATION);
+  }
+
+  @Test
+  void shouldForgetADeviceOnlyWhenAppleSaysThatItIsGone() throws Exception {
+    assertThat(answerTo(410, "{\"reason\":\"Unregistered\",\"timestamp\":1777636800000}"))
+        .isInstanceOfSatisfying(
+            PushOutcome.Gone.class, gone -> assertThat(gone.since()).isEqualTo(NOON));
+    assertThat(answerTo(410, "{\"reason\":\"ExpiredToken\"}")).isInstanceOf(PushOutcome.Gone.class);
+    for (String reason : List.of("BadDeviceToken", "DeviceTokenNotForTopic")) {
+      assertThat(answerTo(400, "{\"reason\":\"" + reason + "\"}"))
+          .isInstanceOfSatisfying(
+              PushOutcome.Foreign.class,
+              foreign -> assertThat(foreign.remedy()).contains("push.apns-url", "push.apns-topic"));
+    }
+    assertThat(answerTo(400, "{\"reason\":\"BadTopic\"}"))
+        .isInstanceOf(PushOutcome.Misconfigured.class);
+    assertThat(answerTo(403, "{\"reason\":\"InvalidProviderToken\"}"))
+        .isInstanceOf(PushOutcome.Misconfigured.class);
+    assertThat(answerTo(413, "{\"reason\":\"PayloadTooLarge\"}"))
+        .isInstanceOf(PushOutcome.Refused.class);
+    assertThat(answerTo(404, "{\"reason\":\"BadPath\"}")).isInstanceOf(PushOutcome.Refused.class);
+  }
+
+  @Test
+  void shouldWaitForAsLongAsAppleWants() throws Exception {
+    assertThat(answerTo(429, "{\"reason\":\"TooManyRequests\"}"))
+        .isInstanceOf(PushOutcome.TooMany.class);
+    assertThat(answerTo(503, "{\"reason\":\"Shutdown\"}"))
+        .isInstanceOfSatisfying(
+            PushOutcome.Later.class,
+            later -> assertThat(later.first()).isEqualTo(Duration.ofMinutes(15)));
+    standIn.willHang();
+    assertThat(service.send(IPHONE, Samples.NOTIFICATION)).isInstanceOf(PushOutcome.Later.class);
+  }
+
+  @Test
+  void shouldNotChangeATokenThatAppleRefusesBeforeItMay() throws Exception {
+    assertThat(answerTo(403, "{\"reason\":\"ExpiredProviderToken\"}"))
+        .isInstanceOf(PushOutcome.Later.class);
+    clock.set(NOON.plus(Duration.ofMinutes(19)));
+    service.send(IPHONE, Samples.NOTIFICATION);
+    clock.set(NOON.plus(Duration.ofMinutes(20)));
+    service.send(IPHONE, Samples.NOTIFICATION);
+
+    String first = bearer();
+    assertThat(bearer()).isEqualTo(first);
+    assertThat(bearer()).isNotEqualTo(first);
+  }
+}

@@ -1,0 +1,242 @@
+package io.kodama.feature.notifications.push.fcm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.feature.notifications.push.http.Samples;
+import io.kodama.feature.notifications.push.http.StandIn;
+import io.kodama.feature.notifications.push.http.StandIn.Request;
+import io.kodama.feature.notifications.push.http.Tokens;
+import io.kodama.feature.notifications.store.DeviceStore.Payload;
+import io.kodama.feature.notifications.store.DeviceStore.Subscription;
+import io.kodama.model.PushKind;
+import io.kodama.platform.config.PushConfig.Fcm;
+import io.kodama.platform.outbound.PushOutcome;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FcmServiceIT {
+
+  private static final Instant NOON = Instant.parse("2026-05-01T12:00:00Z");
+  private static final String TOKEN = "{\"access_token\":\"ya29.%s\",\"expires_in\":3599}";
+  private static final String GRANT =
+      "grant_type=urn:ietf:params:oauth:grant-type:jwt-bearer&assertion=";
+  private static final Subscription ANDROID =
+      new Subscription(PushKind.FCM, "fMEP0vJqS0:APA91bHqX", null, null, "en");
+
+  private static StandIn standIn;
+  private static KeyPair keys;
+  private static Path account;
+
+  private FcmService service;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws Exception {
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+    generator.initialize(2048);
+    keys = generator.generateKeyPair();
+    standIn = new StandIn(folder);
+    account = folder.resolve("account.json");
+    Files.write(
+        account,
+        new ObjectMapper()
+            .writeValueAsBytes(
+                Map.of(
+                    "type", "service_account",
+                    "project_id", "kodama-test",
+                    "private_key_id", "k1",
+                    "private_key", Tokens.pem(keys),
+                    "client_email", "push@kodama-test.example",
+                    "token_uri", standIn.url() + "/token")));
+  }
+
+  @AfterAll
+  static void stop() {
+    standIn.close();
+  }
+
+  @BeforeEach
+  void open() throws Exception {
+    standIn.forget();
+    service =
+        new FcmService(
+            standIn.client(), new Fcm(account, standIn.url()), InstantSource.fixed(NOON));
+  }
+
+  @AfterEach
+  void close() {
+    service.close();
+  }
+
+  @Test
+  void shouldGetATokenOnceAndSend() throws Exception {
+    standIn.willAnswer(200, TOKEN.formatted("a"));
+    standIn.willAnswer(200, "{\"name\":\"projects/kodama-test/messages/1\"}");
+
+    assertThat(service.send(ANDROID, Samples.NOTIFICATION)).isEqualTo(new PushOutcome.Accepted());
+    assertThat(service.send(ANDROID, Samples.NOTIFICATION)).isEqualTo(new PushOutcome.Accepted());
+
+    Request grant = standIn.take();
+    assertThat(grant.path()).isEqualTo("/token");
+    assertThat(grant.header("content-type")).isEqualTo("application/x-www-form-urlencoded");
+    String form = URLDecoder.decode(grant.text(), StandardCharsets.UTF_8);
+    assertThat(form).startsWith(GRANT);
+    Tokens.Opened assertion = Tokens.open(form.substring(GRANT.length()), keys.getPublic());
+    assertThat(assertion.header())
+        .hasToString("{\"alg\":\"RS256\",\"typ\":\"JWT\",\"kid\":\"k1\"}");
+    assertThat(assertion.claims())
+        .hasToString(
+            ("{\"iss\":\"push@kodama-test.example\","
+                    + "\"scope\":\"https://www.googleapis.com/auth/firebase.messaging\","
+                    + "\"aud\":\"%s/token\",\"iat\":%d,\"exp\":%d}")
+                .formatted(standIn.url(), NOON.getEpochSecond(), NOON.getEpochSecond() + 3600));
+    for (int i = 0; i < 2; i++) {
+      Request message = standIn.take();
+      assertThat(message.method()).isEqualTo("POST");
+      assertThat(message.path()).isEqualTo("/v1/projects/kodama-test/messages:send");
+      assertThat(message.header("authorization")).isEqualTo("Bearer ya29.a");
+      assertThat(message.header("content-type")).isEqualTo("application/json");
+      assertThat(message.text())
+          .isEqualTo(
+              "{\"message\":{\"token\":\"fMEP0vJqS0:APA91bHqX\",\"notification\":{\"title\":\"花見\",\"body\":\"3"
+                  + " new messages, Ann: on my way\"},"
+                  + "\"data\":{\"room_id\":\"5\",\"seq\":\"12\",\"count\":\"3\"},"
+                  + "\"android\":{\"priority\":\"high\",\"ttl\":\"7200s\",\"collapse_key\":\"room-5\","
+                  + "\"notification\":{\"tag\":\"room-5\"}}}}");
+    }
+  }
+
+  @Test
+  void shouldSendDataToAnAppThatShowsItItself() throws Exception {
+    standIn.willAnswer(200, TOKEN.formatted("a"));
+    Subscription app =
+        new Subscription(PushKind.FCM, "fMEP0vJqS0:APA91bHqX", null, null, "en", Payload.DATA);
+
+    service.send(app, Samples.NOTIFICATION);
+
+    standIn.take();
+    assertThat(standIn.take().text())
+        .isEqualTo(
+            "{\"message\":{\"token\":\"fMEP0vJqS0:APA91bHqX\","
+                + "\"data\":{\"room_id\":\"5\",\"seq\":\"12\",\"count\":\"3\",\"title\":\"花見\","
+                + "\"body\":\"3 new messages, Ann: on my way\",\"topic\":\"room-5\"},"
+                + "\"android\":{\"priority\":\"high\",\"ttl\":\"7200s\"}}}");
+  }
+
+  @Test
+  void shouldTellOfOtherRoomsWhereTheSystemShowsANotification() throws Exception {
+    standIn.willAnswer(200, TOKEN.formatted("a"));
+
+    service.send(ANDROID, Samples.LONGEST);
+
+    standIn.take();
+    Request message = standIn.take();
+    assertThat(message.text()).contains("…\\n50件の会話に新着メッセージ計5000件\"}");
+    assertThat(message.body()).hasSizeLessThan(Samples.LONGEST_PAYLOAD);
+  }
+
+  @Test
+  void shouldGetAnotherTokenWhenOneIsRefused() throws Exception {
+    standIn.willAnswer(200, TOKEN.formatted("a"));
+    standIn.willAnswer(
+        401, "{\"error\":{\"code\":401,\"status\":\"UNAUTHENTICATED\",\"message\":\"…\"}}");
+    standIn.willAnswer(200, TOKEN.formatted("b"));
+
+    assertThat(service.send(ANDROID, Samples.NOTIFICATION)).isInstanceOf(PushOutcome.Later.class);
+    assertThat(service.send(ANDROID, Samples.NOTIFICATION)).isEqualTo(new PushOutcome.Accepted());
+
+    standIn.take();
+    standIn.take();
+    standIn.take();
+    assertThat(standIn.take().header("authorization")).isEqualTo("Bearer ya29.b");
+  }
+
+  @Test
+  void shouldForgetADeviceOnlyWhenItsTokenIsNoMore() throws Exception {
+    standIn.willAnswer(200, TOKEN.formatted("a"));
+    assertThat(answerTo(404, error(404, "NOT_FOUND", "UNREGISTERED")))
+        .isInstanceOf(PushOutcome.Gone.class);
+    assertThat(
+            answerTo(
+                400,
+                "{\"error\":{\"code\":400,\"status\":\"INVALID_ARGUMENT\",\"message\":\"The"
+                    + " registration token is not a valid FCM registration token\"}}"))
+        .isInstanceOf(PushOutcome.Gone.class);
+    assertThat(answerTo(400, error(400, "INVALID_ARGUMENT", "INVALID_ARGUMENT")))
+        .isInstanceOf(PushOutcome.Refused.class);
+    assertThat(answerTo(403, error(403, "PERMISSION_DENIED", "SENDER_ID_MISMATCH")))
+        .isInstanceOf(PushOutcome.Foreign.class);
+    assertThat(answerTo(401, error(401, "UNAUTHENTICATED", "THIRD_PARTY_AUTH_ERROR")))
+        .isInstanceOf(PushOutcome.Foreign.class);
+    assertThat(answerTo(403, "{\"error\":{\"code\":403,\"status\":\"PERMISSION_DENIED\"}}"))
+        .isInstanceOf(PushOutcome.Misconfigured.class);
+    assertThat(answerTo(404, "<html>no such project</html>"))
+        .isInstanceOf(PushOutcome.Misconfigured.class);
+  }
+
+  private PushOutcome answerTo(int status, String body) throws InterruptedException {
+    standIn.willAnswer(status, body);
+    return service.send(ANDROID, Samples.NOTIFICATION);
+  }
+
+  @Test
+  void shouldWaitForAsLongAsGoogleWants() throws Exception {
+    standIn.willAnswer(200, TOKEN.formatted("a"));
+    standIn.willAnswer(
+        429, error(429, "RESOURCE_EXHAUSTED", "QUOTA_EXCEEDED"), "Retry-After", "90");
+    assertThat(service.send(ANDROID, Samples.NOTIFICATION))
+        .isInstanceOfSatisfying(
+            PushOutcome.Later.class,
+            later -> {
+              assertThat(later.retryAfter()).isEqualTo(Duration.ofSeconds(90));
+              assertThat(later.first()).isEqualTo(Duration.ofMinutes(1));
+            });
+    assertThat(answerTo(503, error(503, "UNAVAILABLE", "UNAVAILABLE")))
+        .isInstanceOfSatisfying(
+            PushOutcome.Later.class,
+            later -> assertThat(later.first()).isEqualTo(Duration.ofSeconds(10)));
+    standIn.willHang();
+    assertThat(service.send(ANDROID, Samples.NOTIFICATION)).isInstanceOf(PushOutcome.Later.class);
+  }
+
+  @Test
+  void shouldNameTheKeyThatGoogleDoesNotTake() throws Exception {
+    assertThat(answerTo(400, "{\"error\":\"invalid_grant\"}"))
+        .isInstanceOfSatisfying(
+            PushOutcome.Misconfigured.class,
+            wrong -> assertThat(wrong.remedy()).contains("push.fcm-key-file"));
+  }
+
+  private static String error(int code, String status, String detail) {
+    return """
+    {"error":{"code":%d,"message":"…","status":"%s","details":[{"@type":\
+    "type.googleapis.com/google.firebase.fcm.v1.FcmError","errorCode":"%s"}]}}\
+    """
+        .formatted(code, status, detail);
+  }
+
+  @Test
+  void shouldRefuseAFileThatIsNoAccount(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("other.json"), "{\"project_id\":\"x\"}");
+
+    assertThatThrownBy(() -> ServiceAccount.read(file))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("not the JSON file of a service account");
+  }
+}

@@ -1,0 +1,43 @@
+package io.kodama.feature.notifications.push.http;
+
+import io.kodama.feature.notifications.push.Notification;
+import io.kodama.model.DeviceId;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.time.Duration;
+
+/** What services are asked to show in tests. */
+public final class Samples {
+
+  public static final Notification NOTIFICATION =
+      new Notification(
+          new UserId(7),
+          new DeviceId("phone"),
+          new RoomId(5),
+          12,
+          3,
+          "花見",
+          "3 new messages, Ann: on my way",
+          true,
+          Duration.ofHours(2));
+
+  /** The longest there is: names and quotation in letters of four bytes. */
+  public static final Notification LONGEST =
+      new Notification(
+          new UserId(Long.MAX_VALUE),
+          new DeviceId("phone"),
+          new RoomId(Long.MAX_VALUE),
+          Long.MAX_VALUE,
+          100,
+          "𠮷".repeat(100),
+          "新着100件 " + "𠮷".repeat(64) + ": " + "𠮷".repeat(200) + "…",
+          true,
+          Duration.ofDays(28),
+          "50件の会話に新着メッセージ計5000件",
+          Long.MAX_VALUE);
+
+  /** What Apple, Google and browsers take, in bytes. */
+  public static final int LONGEST_PAYLOAD = 4096;
+
+  private Samples() {}
+}

@@ -1,0 +1,234 @@
+package io.kodama.feature.notifications.push.http;
+
+import static org.awaitility.Awaitility.await;
+
+import io.kodama.LocalhostCertificate;
+import io.kodama.platform.outbound.HttpService;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.Http2Settings;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.core.net.PfxOptions;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLContext;
+
+/**
+ * A push service on this machine, over TLS, HTTP/2 for who wants it: keeps what it is asked, and
+ * answers as told, else with 200 and an empty object. As Apple's does, it takes one request at a
+ * time on each HTTP/2 connection until it has accepted one there.
+ */
+public final class StandIn implements AutoCloseable {
+
+  /** What a connection bears after the first accepted request. */
+  private static final int STREAMS = 10;
+
+  private static final int CLOSE = -1;
+
+  private final Vertx vertx = Vertx.vertx();
+  private final BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
+  private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
+  private final Set<HttpConnection> connections = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger connected = new AtomicInteger();
+  private final SSLContext tls;
+  private final HttpServer server;
+
+  /** Completes when a request arrives that gets no response. */
+  private volatile CompletableFuture<Void> hung = new CompletableFuture<>();
+
+  /** One request, header names in lower case. */
+  public record Request(
+      String version, String method, String path, Map<String, String> headers, Buffer content) {
+
+    public String header(String name) {
+      return headers.getOrDefault(name, "");
+    }
+
+    public String text() {
+      return content.toString(StandardCharsets.UTF_8);
+    }
+
+    public byte[] body() {
+      return content.getBytes();
+    }
+  }
+
+  /**
+   * @param status 0 for none at all
+   */
+  public record Answer(int status, String body, Map<String, String> headers) {}
+
+  /** Makes a certificate for {@code localhost}. */
+  public StandIn(Path folder) throws Exception {
+    LocalhostCertificate certificate = LocalhostCertificate.make(folder.resolve("stand-in.p12"));
+    tls = certificate.trusting();
+    server =
+        vertx
+            .createHttpServer(
+                new HttpServerOptions()
+                    .setSsl(true)
+                    .setUseAlpn(true)
+                    .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(1))
+                    .setKeyCertOptions(
+                        new PfxOptions()
+                            .setPath(certificate.store().toString())
+                            .setPassword(LocalhostCertificate.PASSWORD)))
+            .connectionHandler(this::connect)
+            .requestHandler(this::handle)
+            .listen(0, "127.0.0.1")
+            .toCompletionStage()
+            .toCompletableFuture()
+            .get(60, TimeUnit.SECONDS);
+    warmUp();
+  }
+
+  /** The first exchange of a process by TLS can take longer than the connect timeout. */
+  private void warmUp() {
+    HttpRequest request = HttpRequest.newBuilder(URI.create(url())).build();
+    try (HttpService client = client()) {
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .ignoreExceptions()
+          .until(() -> client.call(request).statusCode() == 200);
+    }
+    forget();
+  }
+
+  private void connect(HttpConnection connection) {
+    connected.incrementAndGet();
+    connections.add(connection);
+    connection.closeHandler(_ -> connections.remove(connection));
+  }
+
+  private void handle(HttpServerRequest request) {
+    Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    request.headers().forEach(entry -> headers.put(entry.getKey(), entry.getValue()));
+    request
+        .body()
+        .onSuccess(
+            body -> {
+              requests.add(
+                  new Request(
+                      request.version().name(),
+                      request.method().name(),
+                      request.uri(),
+                      headers,
+                      body));
+              Answer answer = answers.poll();
+              respond(request, answer == null ? new Answer(200, "{}", Map.of()) : answer);
+            });
+  }
+
+  private void respond(HttpServerRequest request, Answer answer) {
+    if (answer.status() == 0) {
+      hung.complete(null);
+      return;
+    }
+    if (answer.status() == CLOSE) {
+      request.connection().close();
+      return;
+    }
+    if (request.version() == HttpVersion.HTTP_2 && answer.status() == 200) {
+      request.connection().updateSettings(new Http2Settings().setMaxConcurrentStreams(STREAMS));
+    }
+    HttpServerResponse response = request.response().setStatusCode(answer.status());
+    answer.headers().forEach(response::putHeader);
+    response.end(Buffer.buffer(answer.body()));
+  }
+
+  /** Returns a client that trusts only this server and times out at once on {@link #willHang}. */
+  public HttpService client() {
+    return new HttpService(tls, Duration.ofSeconds(60), this::awaitResponse);
+  }
+
+  private HttpResponse<String> awaitResponse(
+      CompletableFuture<HttpResponse<String>> response, long timeout, TimeUnit unit)
+      throws ExecutionException, InterruptedException, TimeoutException {
+    CompletableFuture.anyOf(response, hung).get(timeout, unit);
+    if (!response.isDone()) {
+      hung = new CompletableFuture<>();
+      throw new TimeoutException();
+    }
+    return response.get();
+  }
+
+  /** As if nobody had asked anything yet. */
+  public void forget() {
+    requests.clear();
+    answers.clear();
+    connected.set(0);
+  }
+
+  public String url() {
+    return "https://localhost:" + server.actualPort();
+  }
+
+  public void willAnswer(int status, String body) {
+    answers.add(new Answer(status, body, Map.of()));
+  }
+
+  public void willAnswer(int status, String body, String header, String value) {
+    answers.add(new Answer(status, body, Map.of(header, value)));
+  }
+
+  /** The next request gets no answer. */
+  public void willHang() {
+    willAnswer(0, "");
+  }
+
+  /** The next request is read, and its connection closed. */
+  public void willClose() {
+    willAnswer(CLOSE, "");
+  }
+
+  /** Ends all connections as servers do that have seen nothing for long, or go away. */
+  public void goAway() {
+    connections.forEach(connection -> connection.goAway(0));
+  }
+
+  /** How many connections were ever made. */
+  public int connected() {
+    return connected.get();
+  }
+
+  /** How many requests it got that nobody has taken. */
+  public int waiting() {
+    return requests.size();
+  }
+
+  /** The next request that it got. */
+  public Request take() throws InterruptedException {
+    Request request = requests.poll(60, TimeUnit.SECONDS);
+    if (request == null) {
+      throw new AssertionError("nobody asked");
+    }
+    return request;
+  }
+
+  @Override
+  public void close() {
+    vertx.close().toCompletionStage().toCompletableFuture().orTimeout(60, TimeUnit.SECONDS).join();
+  }
+}

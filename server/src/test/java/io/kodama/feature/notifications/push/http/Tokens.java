@@ -1,0 +1,50 @@
+package io.kodama.feature.notifications.push.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.util.Base64;
+
+/** Reads signed tokens as a service does, and writes keys as one gives them out. */
+public final class Tokens {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private Tokens() {}
+
+  /** Header and claims of a token. */
+  public record Opened(JsonNode header, JsonNode claims) {}
+
+  /**
+   * @throws GeneralSecurityException when the signature is not of this key
+   */
+  public static Opened open(String token, PublicKey key)
+      throws GeneralSecurityException, IOException {
+    String[] parts = token.split("[.]", -1);
+    JsonNode header = JSON.readTree(Base64.getUrlDecoder().decode(parts[0]));
+    Signature signature =
+        Signature.getInstance(
+            header.get("alg").textValue().equals("ES256")
+                ? "SHA256withECDSAinP1363Format"
+                : "SHA256withRSA");
+    signature.initVerify(key);
+    signature.update((parts[0] + "." + parts[1]).getBytes(StandardCharsets.US_ASCII));
+    if (!signature.verify(Base64.getUrlDecoder().decode(parts[2]))) {
+      throw new GeneralSecurityException("signed by somebody else");
+    }
+    return new Opened(header, JSON.readTree(Base64.getUrlDecoder().decode(parts[1])));
+  }
+
+  /** PKCS #8 in PEM. */
+  public static String pem(KeyPair keys) {
+    return "-----BEGIN PRIVATE KEY-----\n"
+        + Base64.getMimeEncoder(64, new byte[] {'\n'})
+            .encodeToString(keys.getPrivate().getEncoded())
+        + "\n-----END PRIVATE KEY-----\n";
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.feature.notifications.push.http;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.feature.notifications.push;
+
+import org.jspecify.annotations.NullMarked;

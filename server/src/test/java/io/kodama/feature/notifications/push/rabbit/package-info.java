@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.feature.notifications.push.rabbit;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,76 @@
+package io.kodama.feature.notifications.push.webhook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.feature.notifications.push.http.Samples;
+import io.kodama.feature.notifications.push.http.StandIn;
+import io.kodama.feature.notifications.push.http.StandIn.Request;
+import io.kodama.feature.notifications.store.DeviceStore.Subscription;
+import io.kodama.model.PushKind;
+import io.kodama.platform.config.PushConfig.Webhook;
+import io.kodama.platform.outbound.PushOutcome;
+import io.kodama.platform.outbound.StandardWebhook;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WebhookServiceIT {
+
+  private static final String SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
+
+  /** The example that libraries of Standard Webhooks are tested with. */
+  @Test
+  void shouldSignAsTheStandardSays() {
+    assertThat(
+            StandardWebhook.signature(
+                StandardWebhook.key(SECRET),
+                "msg_p5jXN8AQM9LWM0D4loKWxJek",
+                "1614265330",
+                "{\"test\": 2432232314}".getBytes(StandardCharsets.UTF_8)))
+        .isEqualTo("v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=");
+  }
+
+  @Test
+  void shouldCallTheServerOfTheOperator(@TempDir Path folder) throws Exception {
+    Subscription subscription = new Subscription(PushKind.WEBHOOK, "pager-17", null, null, "en");
+    try (StandIn standIn = new StandIn(folder);
+        WebhookService service =
+            new WebhookService(
+                standIn.client(),
+                new Webhook(standIn.url() + "/hook", SECRET),
+                InstantSource.fixed(Instant.ofEpochSecond(1614265330)))) {
+
+      assertThat(service.send(subscription, Samples.NOTIFICATION))
+          .isEqualTo(new PushOutcome.Accepted());
+
+      Request request = standIn.take();
+      assertThat(request.method() + " " + request.path()).isEqualTo("POST /hook");
+      assertThat(request.header("content-type")).isEqualTo("application/json");
+      assertThat(request.header("webhook-id")).isEqualTo("5-7-phone-12");
+      assertThat(request.header("webhook-timestamp")).isEqualTo("1614265330");
+      assertThat(request.header("webhook-signature"))
+          .isEqualTo(
+              StandardWebhook.signature(
+                  StandardWebhook.key(SECRET), "5-7-phone-12", "1614265330", request.body()));
+      assertThat(request.text())
+          .isEqualTo(
+              "{\"token\":\"pager-17\",\"user_id\":\"7\",\"device_id\":\"phone\",\"room_id\":\"5\","
+                  + "\"seq\":\"12\",\"count\":\"3\",\"title\":\"花見\","
+                  + "\"body\":\"3 new messages, Ann: on my way\",\"topic\":\"room-5\","
+                  + "\"urgent\":true,\"lifetime\":7200}");
+
+      standIn.willAnswer(410, "");
+      assertThat(service.send(subscription, Samples.NOTIFICATION))
+          .isInstanceOf(PushOutcome.Gone.class);
+      standIn.willAnswer(404, "");
+      assertThat(service.send(subscription, Samples.NOTIFICATION))
+          .isInstanceOf(PushOutcome.Later.class);
+      standIn.willAnswer(400, "");
+      assertThat(service.send(subscription, Samples.NOTIFICATION))
+          .isInstanceOf(PushOutcome.Refused.class);
+    }
+  }
+}

@@ -1,0 +1,295 @@
+package io.kodama.feature.rooms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.app.api.ApiFixture;
+import io.kodama.app.api.Person;
+import io.kodama.app.api.Reply;
+import io.kodama.core.delivery.RoomChange;
+import io.kodama.model.RoomId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Making, listing, renaming and deleting rooms; finding channels. */
+class RoomsIT {
+
+  private final ApiFixture api = ApiFixture.shared();
+
+  private static Map<String, Object> direct(Person other) {
+    return Map.of("room_type", "direct", "member_ids", List.of(other.id()));
+  }
+
+  private static RoomId id(Reply reply) {
+    return RoomId.parse(reply.text("room_id")).orElseThrow();
+  }
+
+  @Test
+  void shouldHaveOneDirectRoomForAPair() {
+    Person ann = api.person();
+    Person bob = api.person();
+
+    Reply first = ann.post("/rooms", direct(bob));
+    Reply again = ann.post("/rooms", direct(bob));
+    Reply fromTheOther = bob.post("/rooms", direct(ann));
+
+    assertThat(first.status()).isEqualTo(201);
+    assertThat(first.json().get("name").isNull()).isTrue();
+    assertThat(first.json().get("members_count").intValue()).isEqualTo(2);
+    assertThat(first.json().get("peer").get("user_id").textValue()).isEqualTo(bob.id());
+    assertThat(again.status()).isEqualTo(200);
+    assertThat(again.json()).isEqualTo(first.json());
+    assertThat(fromTheOther.status()).isEqualTo(200);
+    assertThat(id(fromTheOther)).isEqualTo(id(first));
+    assertThat(fromTheOther.json().get("peer").get("user_id").textValue()).isEqualTo(ann.id());
+    assertThat(api.heard.changesOf(id(first))).hasSize(1);
+  }
+
+  @Test
+  void shouldHaveOneDirectRoomWhenManyMakeItAtOnce() throws Exception {
+    Person ann = api.person();
+    Person bob = api.person();
+    List<Callable<Reply>> calls = new ArrayList<>();
+    for (int i = 0; i < 6; i++) {
+      calls.add(() -> ann.post("/rooms", direct(bob)));
+      calls.add(() -> bob.post("/rooms", direct(ann)));
+    }
+
+    List<Reply> replies = new ArrayList<>();
+    try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Future<Reply> call : callers.invokeAll(calls)) {
+        replies.add(call.get());
+      }
+    }
+
+    assertThat(replies.stream().filter(reply -> reply.status() == 201)).hasSize(1);
+    assertThat(replies.stream().map(RoomsIT::id).distinct()).hasSize(1);
+  }
+
+  @Test
+  void shouldTakeExactlyOneOtherForADirectRoom() {
+    Person ann = api.person();
+    List<List<String>> wrong =
+        List.of(
+            List.of(),
+            List.of(ann.id()),
+            List.of(api.person().id(), api.person().id()),
+            List.of("1"),
+            List.of("x"));
+
+    for (List<String> members : wrong) {
+      Reply reply = ann.post("/rooms", Map.of("room_type", "direct", "member_ids", members));
+      assertThat(reply.status()).as(members.toString()).isEqualTo(422);
+    }
+  }
+
+  @Test
+  void shouldMakeAGroupThatItsMakerOwns() {
+    Person ann = api.person();
+    Person bob = api.person();
+
+    Reply made =
+        ann.post(
+            "/rooms",
+            Map.of(
+                "room_type",
+                "group",
+                "name",
+                " Hanami ",
+                "member_ids",
+                List.of(bob.id(), bob.id(), ann.id())));
+
+    assertThat(made.status()).isEqualTo(201);
+    assertThat(made.text("name")).isEqualTo("Hanami");
+    assertThat(made.text("role")).isEqualTo("owner");
+    assertThat(made.json().get("members_count").intValue()).isEqualTo(2);
+    assertThat(made.json().has("last_message")).isFalse();
+    assertThat(made.json().has("peer")).isFalse();
+    assertThat(ann.get("/rooms/" + id(made)).json()).isEqualTo(made.json());
+    assertThat(bob.get("/rooms/" + id(made)).text("role")).isEqualTo("member");
+    assertThat(api.heard.changesOf(id(made)))
+        .singleElement()
+        .isInstanceOfSatisfying(
+            RoomChange.MembersAdded.class,
+            added ->
+                assertThat(added.users()).containsExactlyInAnyOrder(ann.userId(), bob.userId()));
+  }
+
+  @Test
+  void shouldNameAChannelThatWasGivenNone() {
+    Person ann = api.person();
+
+    Reply group = ann.post("/rooms", Map.of("room_type", "group"));
+    Reply channel = ann.post("/rooms", Map.of("room_type", "channel"));
+    Reply named = ann.post("/rooms", Map.of("room_type", "channel", "name", "news"));
+
+    assertThat(group.status()).isEqualTo(201);
+    assertThat(group.json().get("name").isNull()).isTrue();
+    assertThat(channel.status()).isEqualTo(201);
+    assertThat(channel.text("name")).isEqualTo("channel");
+    assertThat(named.status()).isEqualTo(201);
+    for (String name : List.of("", "  ", "a\nb", "x".repeat(101), "\u200b\u3164")) {
+      Reply bad = ann.post("/rooms", Map.of("room_type", "group", "name", name));
+      assertThat(bad.status()).as(name).isEqualTo(422);
+    }
+    assertThat(ann.post("/rooms", Map.of("room_type", "cave")).status()).isEqualTo(422);
+    assertThat(ann.post("/rooms", Map.of()).status()).isEqualTo(422);
+  }
+
+  @Test
+  void shouldListRoomsByNewestActivityPageByPage() {
+    Person ann = api.person();
+    Person bob = api.person();
+    List<RoomId> groups = IntStream.range(0, 5).mapToObj(i -> api.group(ann, bob)).toList();
+    RoomId direct = api.direct(ann, bob);
+    ApiFixture.say(bob, groups.get(1), 3);
+    ApiFixture.say(bob, groups.get(3), 1);
+    ann.post("/rooms/" + groups.get(1) + "/read", Map.of("seq", 2));
+
+    List<JsonNode> listed = pages(ann, 2);
+
+    assertThat(listed.stream().map(room -> room.get("room_id").textValue()))
+        .containsExactly(
+            groups.get(3).toString(),
+            groups.get(1).toString(),
+            direct.toString(),
+            groups.get(4).toString(),
+            groups.get(2).toString(),
+            groups.get(0).toString());
+    JsonNode second = listed.get(1);
+    assertThat(second.get("last_seq").longValue()).isEqualTo(3);
+    assertThat(second.get("read_seq").longValue()).isEqualTo(2);
+    assertThat(second.get("unread").longValue()).isEqualTo(1);
+    assertThat(second.get("last_message").get("content").textValue()).isEqualTo("m3");
+    assertThat(listed.get(2).get("peer").get("user_id").textValue()).isEqualTo(bob.id());
+    assertThat(listed.get(3).has("last_message")).isFalse();
+    assertThat(ann.get("/rooms/" + groups.get(1)).json()).isEqualTo(second);
+    assertThat(pages(ann, 500)).isEqualTo(listed);
+    assertThat(pages(ann, 6)).isEqualTo(listed);
+  }
+
+  private static List<JsonNode> pages(Person person, int limit) {
+    List<JsonNode> rooms = new ArrayList<>();
+    @Nullable String cursor = null;
+    do {
+      Reply page =
+          person.get("/rooms?limit=" + limit + (cursor == null ? "" : "&cursor=" + cursor));
+      JsonNode listed = page.json().get("rooms");
+      assertThat(listed.size()).isLessThanOrEqualTo(limit);
+      listed.forEach(rooms::add);
+      cursor = page.json().path("next_cursor").textValue();
+    } while (cursor != null);
+    return rooms;
+  }
+
+  @Test
+  void shouldRefuseALimitOrCursorThatIsNone() {
+    Person ann = api.person();
+    for (String limit : List.of("0", "501", "-1", "ten")) {
+      assertThat(ann.get("/rooms?limit=" + limit).status()).as(limit).isEqualTo(422);
+    }
+    for (String cursor : List.of("", "x", "MjAyNg", "%00")) {
+      assertThat(ann.get("/rooms?cursor=" + cursor).status()).as(cursor).isEqualTo(422);
+    }
+    assertThat(ann.get("/rooms").each("rooms", "room_id")).isEmpty();
+  }
+
+  @Test
+  void shouldNotListARoomThatWasLeft() {
+    Person ann = api.person();
+    RoomId room = api.group(ann, api.person());
+
+    ann.post("/rooms/" + room + "/leave");
+
+    assertThat(ann.get("/rooms").each("rooms", "room_id")).isEmpty();
+  }
+
+  @Test
+  void shouldRenameAndTell() {
+    Person ann = api.person();
+    RoomId room = api.group(ann);
+
+    Reply renamed = ann.patch("/rooms/" + room, Map.of("name", " 花見 "));
+
+    assertThat(renamed.text("name")).isEqualTo("花見");
+    assertThat(ann.get("/rooms/" + room).text("name")).isEqualTo("花見");
+    assertThat(api.heard.changesOf(room))
+        .singleElement()
+        .isInstanceOfSatisfying(
+            RoomChange.Updated.class, told -> assertThat(told.room().name()).isEqualTo("花見"));
+    assertThat(ann.patch("/rooms/" + room, Map.of()).text("name")).isEqualTo("花見");
+    assertThat(ann.patch("/rooms/" + room, Map.of("name", "")).status()).isEqualTo(422);
+    assertThat(api.heard.changesOf(room)).hasSize(1);
+  }
+
+  @Test
+  void shouldDeleteForEveryone() {
+    Person ann = api.person();
+    Person bob = api.person();
+    RoomId room = api.group(ann, bob);
+    ApiFixture.say(bob, room, 2);
+
+    assertThat(ann.delete("/rooms/" + room).status()).isEqualTo(204);
+
+    for (Person person : List.of(ann, bob)) {
+      assertThat(person.get("/rooms/" + room).status()).isEqualTo(404);
+      assertThat(person.get("/rooms/" + room + "/messages").status()).isEqualTo(404);
+      assertThat(person.post("/rooms/" + room + "/messages", ApiFixture.message("x")).status())
+          .isEqualTo(404);
+      assertThat(person.get("/rooms").each("rooms", "room_id")).isEmpty();
+    }
+    assertThat(ann.delete("/rooms/" + room).status()).isEqualTo(404);
+    assertThat(api.heard.changesOf(room)).containsExactly(new RoomChange.Deleted(room));
+  }
+
+  @Test
+  void shouldFindChannelsThatAnyoneMayJoin() {
+    Person ann = api.person();
+    Person bob = api.person();
+    String mark = "kyoto-" + ann.id();
+    RoomId tea = api.channel(mark + " Tea", ann);
+    RoomId art = api.channel(mark + " art", bob);
+
+    Reply found = ann.get("/channels?query=" + mark.toUpperCase(Locale.ROOT));
+
+    assertThat(found.each("channels", "room_id")).containsExactly(art.toString(), tea.toString());
+    assertThat(found.each("channels", "joined")).containsExactly("false", "true");
+    assertThat(ann.get("/channels?limit=1&query=" + mark).each("channels", "room_id")).hasSize(1);
+    assertThat(ann.get("/channels?query=" + mark + "_").each("channels", "room_id")).isEmpty();
+    assertThat(ann.get("/channels?limit=201").status()).isEqualTo(422);
+  }
+
+  @Test
+  void shouldFindAmongTheCallersRooms() {
+    Person ann = api.person();
+    RoomId tea = api.channel("Tea at five", ann);
+    api.channel("coffee", ann);
+    api.channel("tea of others", api.person());
+
+    assertThat(ann.get("/rooms?query=FIVE").each("rooms", "room_id"))
+        .containsExactly(tea.toString());
+    assertThat(ann.get("/rooms?query=").each("rooms", "room_id")).hasSize(2);
+  }
+
+  @Test
+  void shouldShowAChannelToAnyoneWithoutWhatIsSaidInIt() {
+    Person ann = api.person();
+    RoomId channel = api.channel("open", ann);
+    ApiFixture.say(ann, channel, 2);
+
+    JsonNode seen = api.person().get("/rooms/" + channel).json();
+
+    assertThat(seen.get("role").isNull()).isTrue();
+    assertThat(seen.get("unread").longValue()).isZero();
+    assertThat(seen.has("last_message")).isFalse();
+  }
+}

@@ -1,0 +1,139 @@
+package io.kodama.feature.search;
+
+import io.kodama.core.store.MessagePlace;
+import io.kodama.core.store.RoomHead;
+import io.kodama.model.Message;
+import io.kodama.model.MessageId;
+import io.kodama.model.Revision;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A store in memory, in which one user writes and reads all messages. */
+final class MemorySearchStore implements SearchStore {
+  static final UserId ANN = new UserId(7);
+
+  final Map<RoomId, TreeMap<Long, Message>> rooms = new HashMap<>();
+  private final Map<RoomId, Long> revs = new HashMap<>();
+
+  /** How many candidates searches have loaded. */
+  int loaded;
+
+  private volatile CompletableFuture<Boolean> resumed = CompletableFuture.completedFuture(true);
+
+  /** Blocks {@link #moved} until {@link #resume}. */
+  void pause() {
+    resumed = new CompletableFuture<>();
+  }
+
+  void resume() {
+    resumed.complete(true);
+  }
+
+  synchronized void say(RoomId room, String text) {
+    TreeMap<Long, Message> there = rooms.computeIfAbsent(room, _ -> new TreeMap<>());
+    long seq = there.isEmpty() ? 1 : there.lastKey() + 1;
+    there.put(
+        seq,
+        new Message(
+            room,
+            seq,
+            new MessageId(room.value() * 1000 + seq),
+            ANN,
+            UUID.randomUUID(),
+            "text",
+            text,
+            Instant.EPOCH));
+  }
+
+  NavigableMap<Long, Message> room(RoomId room) {
+    return Objects.requireNonNull(rooms.get(room));
+  }
+
+  private Message at(RoomId room, long seq) {
+    return Objects.requireNonNull(room(room).get(seq));
+  }
+
+  void edit(RoomId room, long seq, String text) {
+    Message message = at(room, seq).edited(text, List.of(), Instant.EPOCH);
+    room(room).put(seq, message.withRev(revs.merge(room, 1L, Long::sum)));
+  }
+
+  void delete(RoomId room, long seq) {
+    Message message = at(room, seq).deleted();
+    room(room).put(seq, message.withRev(revs.merge(room, 1L, Long::sum)));
+  }
+
+  @Override
+  public long edition() {
+    return 0;
+  }
+
+  @Override
+  public void renewIndexes() {}
+
+  @Override
+  public Moved moved(@Nullable String mark) {
+    resumed.join();
+    return heads();
+  }
+
+  private synchronized Moved heads() {
+    Map<RoomId, RoomHead> heads = new HashMap<>();
+    rooms.forEach(
+        (room, there) ->
+            heads.put(room, new RoomHead(there.lastKey(), revs.getOrDefault(room, 0L))));
+    return new Moved(heads, "1");
+  }
+
+  @Override
+  public synchronized List<Message> messages(Collection<Range> ranges) {
+    List<Message> found = new ArrayList<>();
+    for (Range range : ranges) {
+      found.addAll(room(range.roomId()).subMap(range.after(), false, range.upTo(), true).values());
+    }
+    return found;
+  }
+
+  @Override
+  public List<Message> changed(Collection<Range> ranges) {
+    List<Message> found = new ArrayList<>();
+    for (Range range : ranges) {
+      for (Message message : room(range.roomId()).values()) {
+        Revision revision = message.revision();
+        if (revision.rev() > range.after() && revision.rev() <= range.upTo()) {
+          found.add(message);
+        }
+      }
+    }
+    return found;
+  }
+
+  @Override
+  public List<Place> rooms(UserId user, boolean isCompanyNamed) {
+    return rooms.keySet().stream().map(room -> new Place(room, "room" + room)).toList();
+  }
+
+  @Override
+  public Set<UserId> called(String name) {
+    return name.equals("ann") ? Set.of(ANN) : Set.of();
+  }
+
+  @Override
+  public List<Message> visible(UserId reader, List<MessagePlace> places) {
+    loaded += places.size();
+    return places.stream().map(place -> at(place.roomId(), place.seq())).toList();
+  }
+}

@@ -1,0 +1,204 @@
+package io.kodama.feature.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.app.api.ApiFixture;
+import io.kodama.app.api.Person;
+import io.kodama.app.api.Reply;
+import io.kodama.model.RoomId;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Finding messages, with the rights of the moment. */
+class SearchIT {
+
+  private final ApiFixture api = ApiFixture.shared();
+  private final Person ann = api.person();
+  private final Person bob = api.person();
+  private final RoomId room = api.group(ann, bob);
+
+  private long say(Person person, RoomId where, String text) {
+    UUID id = UUID.randomUUID();
+    Reply reply =
+        person.post(
+            "/rooms/" + where + "/messages", Map.of("client_id", id.toString(), "content", text));
+    assertThat(reply.status()).as(reply.body()).isEqualTo(202);
+    List<Long> seqs = new ArrayList<>();
+    await()
+        .until(
+            () -> {
+              for (JsonNode message :
+                  person.get("/rooms/" + where + "/messages?limit=50").json().path("messages")) {
+                if (message.path("client_id").asText().equals(id.toString())) {
+                  seqs.add(message.path("seq").asLong());
+                }
+              }
+              return !seqs.isEmpty();
+            });
+    return seqs.getFirst();
+  }
+
+  private static String encoded(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8);
+  }
+
+  private static Reply search(Person person, String query, String... more) {
+    return person.get("/search?q=" + encoded(query) + String.join("", more));
+  }
+
+  private static List<String> found(Person person, String query, String... more) {
+    Reply reply = search(person, query, more);
+    assertThat(reply.status()).as(reply.body()).isEqualTo(200);
+    List<String> texts = new ArrayList<>();
+    reply.json().path("messages").forEach(message -> texts.add(message.path("content").asText()));
+    return texts;
+  }
+
+  private static void awaitFound(Person person, String query, String... texts) {
+    await().untilAsserted(() -> assertThat(found(person, query)).containsExactly(texts));
+  }
+
+  @Test
+  void shouldFindJapaneseAnywhereAndWordsFromTheirBeginning() {
+    say(ann, room, "東京都の桜はまだです");
+    say(bob, room, "Hello world, cherry blossoms!");
+    awaitFound(ann, "cherry", "Hello world, cherry blossoms!");
+    assertThat(found(bob, "京都")).containsExactly("東京都の桜はまだです");
+    assertThat(found(bob, "桜")).hasSize(1);
+    assertThat(found(bob, "さくら")).isEmpty();
+    assertThat(found(bob, "wor che")).hasSize(1);
+    assertThat(found(bob, "orld")).isEmpty();
+    assertThat(search(ann, "ＷＯＲ").json().path("messages").path(0).path("matches").toString())
+        .isEqualTo("[[6,9]]");
+  }
+
+  @Test
+  void shouldFollowEditsDeletionsAndRights() {
+    long edited = say(ann, room, "zebra one");
+    long deleted = say(ann, room, "zebra two");
+    say(bob, room, "zebra three");
+    awaitFound(bob, "zebra", "zebra three", "zebra two", "zebra one");
+    ann.patch("/rooms/" + room + "/messages/" + edited, Map.of("content", "giraffe one"));
+    ann.delete("/rooms/" + room + "/messages/" + deleted);
+    assertThat(found(bob, "zebra")).containsExactly("zebra three");
+    awaitFound(bob, "giraffe", "giraffe one");
+    assertThat(found(api.person(), "zebra")).isEmpty();
+    assertThat(bob.delete("/rooms/" + room + "/members/" + bob.id()).status()).isLessThan(300);
+    assertThat(found(bob, "zebra")).isEmpty();
+    assertThat(found(ann, "zebra")).containsExactly("zebra three");
+  }
+
+  @Test
+  void shouldFilterAndPage() {
+    RoomId other = api.group(ann, bob);
+    for (int i = 1; i <= 7; i++) {
+      say(i % 2 == 0 ? ann : bob, room, "walnut " + i + (i == 3 ? " https://example.com/" : ""));
+    }
+    say(ann, other, "walnut elsewhere");
+    await().until(() -> found(ann, "walnut").size() == 8);
+    assertThat(found(ann, "walnut from:@" + bob.username())).hasSize(4);
+    assertThat(found(ann, "walnut -from:" + bob.username())).hasSize(4);
+    assertThat(found(ann, "walnut has:link")).hasSize(1);
+    assertThat(found(ann, "walnut -has:link -elsewhere")).hasSize(6);
+    assertThat(found(ann, "walnut before:yesterday")).isEmpty();
+    assertThat(found(ann, "walnut after:yesterday")).hasSize(8);
+    for (String sort : List.of("newest", "best")) {
+      List<String> all = new ArrayList<>();
+      String cursor = "";
+      do {
+        JsonNode page = search(ann, "walnut", "&limit=3&sort=" + sort, cursor).json();
+        page.path("messages").forEach(message -> all.add(message.path("content").asText()));
+        cursor =
+            page.has("next_cursor") ? "&cursor=" + encoded(page.path("next_cursor").asText()) : "";
+      } while (!cursor.isEmpty());
+      assertThat(all).as(sort).hasSize(8).doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
+  void shouldFindPastedTextAndPartsOfIdentifiers() {
+    say(ann, room, "run tar -xzf seeds.tgz");
+    say(ann, room, "v2.14.1 throws a NullPointerException");
+    awaitFound(bob, "2.14 PointerException", "v2.14.1 throws a NullPointerException");
+
+    JsonNode page = search(bob, "tar -xzf seeds.tgz from:" + ann.username()).json();
+    assertThat(page.path("messages").path(0).path("matches").toString()).isEqualTo("[[4,22]]");
+    assertThat(found(bob, "tar -xzf seeds.tgz from:" + bob.username())).isEmpty();
+    assertThat(found(api.person(), "tar -xzf seeds.tgz")).isEmpty();
+    await().until(() -> !search(bob, "tar").json().has("incomplete"));
+  }
+
+  /** Direct talks have the other person's name; groups without one, those of the others in them. */
+  @Test
+  void shouldSearchInOneRoomAlone() {
+    Person kai = api.person();
+    String bobs = nameOf(bob);
+    String kais = nameOf(kai);
+    say(ann, group("春 花見", bob), "plum in spring");
+    say(ann, group(null, bob), "plum of two");
+    say(ann, group(null, bob, kai), "plum of three");
+    awaitFound(ann, "plum", "plum of three", "plum of two", "plum in spring");
+
+    assertThat(found(ann, "plum in:\"春 花見\"")).containsExactly("plum in spring");
+    assertThat(found(ann, "plum in:花見")).containsExactly("plum in spring");
+    assertThat(found(ann, "plum in:\"%s\"".formatted(bobs))).containsExactly("plum of two");
+    assertThat(found(ann, "plum in:\"%s, %s\"".formatted(kais, bobs)))
+        .containsExactly("plum of three");
+    assertThat(found(ann, "plum in:\"%s\"".formatted(kais))).containsExactly("plum of three");
+    assertThat(found(ann, "plum -in:\"%s、%s\"".formatted(bobs, kais)))
+        .containsExactly("plum of two", "plum in spring");
+  }
+
+  private static String nameOf(Person person) {
+    return person.get("/users/me").json().path("display_name").asText();
+  }
+
+  private RoomId group(@Nullable String name, Person... others) {
+    Map<String, Object> wanted = new HashMap<>();
+    wanted.put("room_type", "group");
+    wanted.put("name", name);
+    wanted.put("member_ids", Stream.of(others).map(other -> other.id().toString()).toList());
+    return RoomId.parse(ann.post("/rooms", wanted).json().path("room_id").asText()).orElseThrow();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/search, 422",
+    "/search?q=, 422",
+    "/search?q=%20-%20, 422",
+    "/search?q=a&sort=worst, 422",
+    "/search?q=a&time_zone=Mars/Base, 422",
+    "/search?q=a&cursor=x, 422",
+    "/search?q=a&limit=0, 422"
+  })
+  void shouldSayWhatIsWrong(String path, int status) {
+    assertThat(ann.get(path).status()).isEqualTo(status);
+  }
+
+  @Test
+  void shouldApplyEveryWordAndFilterOfALongQuery() {
+    String words = IntStream.range(0, 150).mapToObj(i -> "w" + i).collect(Collectors.joining(" "));
+    say(ann, room, words + " last");
+    awaitFound(ann, words, words + " last");
+
+    assertThat(found(ann, words + " absent")).isEmpty();
+    assertThat(found(ann, words + " -last")).isEmpty();
+    assertThat(found(ann, words + " has:file")).isEmpty();
+    assertThat(found(ann, words.replace("w", "-x") + " -last")).isEmpty();
+    assertThat(found(ann, words + " last", "&sort=best")).hasSize(1);
+  }
+}

@@ -1,0 +1,217 @@
+package io.kodama.feature.search.index;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.Fuzz;
+import io.kodama.feature.search.index.Phrase.Said;
+import io.kodama.feature.search.index.SearchIndex.Hit;
+import io.kodama.feature.search.index.SearchIndex.Selection;
+import io.kodama.feature.search.index.lucene.LuceneShelf;
+import io.kodama.model.Message;
+import io.kodama.model.MessageId;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Properties of search queries, from the parser to a real index, under the caps of {@link Fuzz}.
+ */
+class SearchQueryFuzzTest {
+
+  private static final int LONGEST_QUERY = 1_000;
+  private static final int MESSAGES = 50;
+  private static final ZoneId ZONE = ZoneId.of("Asia/Tokyo");
+  private static final Instant NOW = Instant.parse("2026-05-01T00:00:00Z");
+  private static final RoomId ROOM = new RoomId(1);
+  private static final MessageId NEWEST = new MessageId(Long.MAX_VALUE);
+
+  /** Syntax, letters that folding expands or removes, and the limits of dates. */
+  private static final List<String> TOKENS =
+      List.of(
+          " ",
+          "\u3000",
+          "\n",
+          "\"",
+          "“",
+          "-",
+          "－",
+          ":",
+          "：",
+          ",",
+          "@",
+          "#",
+          "*",
+          "\\",
+          "a",
+          "a ",
+          "a-b ",
+          "-a ",
+          "\"a\" ",
+          "Hello",
+          "İ",
+          "ß",
+          "桜",
+          "桜 ",
+          "𠮷",
+          "ｶﾞ",
+          "ﾞ",
+          "\u0301",
+          "\u200d",
+          "\ufe0f",
+          "👍",
+          "ﷺ",
+          "㌀",
+          "½ ",
+          "from:",
+          "in:",
+          "in:\"",
+          "has:",
+          "has:file ",
+          "before:",
+          "after:",
+          "today",
+          "0000-01-01",
+          "9999-12-31",
+          "2-29",
+          "13/45",
+          "2026年5月");
+
+  private static final List<String> WORDS =
+      List.of("cherry", "Blossom", "東京都", "さくら", "ｻｸﾗ", "𠮷野家", "café", "v2.1", "한국어", "x");
+
+  private final LuceneShelf shelf;
+  private SearchIndex index;
+
+  SearchQueryFuzzTest(@TempDir Path folder) throws IOException {
+    shelf = new LuceneShelf(folder);
+    index = shelf.open(1);
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    index.close();
+  }
+
+  private static SearchQuery read(String text) {
+    return QueryReader.read(text, ZONE, NOW);
+  }
+
+  /** Indexes the texts as seq 1, 2, … and reopens the index, so that the next search sees them. */
+  private void store(List<String> contents) throws IOException {
+    for (int seq = 1; seq <= contents.size(); seq++) {
+      MessageId id = new MessageId(seq);
+      String content = contents.get(seq - 1);
+      index.add(
+          List.of(
+              new Message(ROOM, seq, id, new UserId(1), new UUID(0, seq), "text", content, NOW)));
+    }
+    index.commit(new Places());
+    index.close();
+    index = shelf.open(1);
+  }
+
+  private List<Hit> search(SearchQuery query) throws IOException {
+    Selection selection =
+        new Selection(
+            Set.of(ROOM),
+            query.phrases(),
+            query.without(),
+            null,
+            Set.of(),
+            null,
+            null,
+            Set.of(),
+            Set.of());
+    List<Hit> hits = index.newest(List.of(selection), NEWEST, MESSAGES);
+    assertThat(index.best(List.of(selection), new MessageId(MESSAGES), 0, MESSAGES))
+        .hasSameElementsAs(hits);
+    return hits;
+  }
+
+  /** Parses and runs a query, and checks that its matches lie within the text. */
+  private void run(String query, String content) throws IOException {
+    SearchQuery parsed = read(query);
+    Said said = new Said(content);
+    for (Phrase phrase : parsed.phrases()) {
+      assertThat(query).contains(phrase.text());
+      assertThat(phrase.in(said))
+          .allMatch(
+              span -> 0 <= span.from() && span.from() < span.to() && span.to() <= content.length());
+    }
+    search(parsed);
+  }
+
+  @Test
+  void shouldRunAnyQuery() throws IOException {
+    String content = String.join("", TOKENS);
+    store(List.of(content));
+
+    Fuzz.seeds(random -> run(Fuzz.text(random, TOKENS, 30), content));
+  }
+
+  @Test
+  void shouldRunTheLongestRepetitions() throws IOException {
+    String content = String.join("", TOKENS);
+    store(List.of(content));
+
+    Fuzz.repetitions(TOKENS, LONGEST_QUERY, query -> run(query, content));
+  }
+
+  @Test
+  void shouldParseInLinearTime() {
+    Fuzz.repetitions(TOKENS, 100 * LONGEST_QUERY, SearchQueryFuzzTest::read);
+  }
+
+  @Test
+  void shouldKeepEveryDistinctWord() {
+    Fuzz.seeds(
+        random -> {
+          List<String> words =
+              IntStream.range(0, random.nextInt(200)).mapToObj(i -> "w" + i).toList();
+
+          SearchQuery query = read(String.join(" ", words) + " " + String.join(" ", words));
+
+          assertThat(query.phrases()).extracting(Phrase::text).isEqualTo(words);
+        });
+  }
+
+  @Test
+  void shouldFindAMessageByAnyOfItsWordsAndExcludeItByTheSame() throws IOException {
+    Random seeded = new Random(1);
+    List<List<String>> messages = new ArrayList<>();
+    for (int i = 0; i < MESSAGES; i++) {
+      messages.add(Stream.generate(() -> Fuzz.pick(seeded, WORDS)).limit(1 + i % 7).toList());
+    }
+    store(messages.stream().map(words -> String.join(" ", words)).toList());
+
+    Fuzz.seeds(
+        random -> {
+          int position = random.nextInt(MESSAGES);
+          String content = String.join(" ", messages.get(position));
+          String word = Fuzz.pick(random, messages.get(position));
+          Said said = new Said(content);
+
+          for (String query : List.of(word, '"' + word + '"', content, '"' + content + '"')) {
+            assertThat(search(read(query)))
+                .as("%s in %s", query, content)
+                .extracting(Hit::seq)
+                .contains(position + 1L);
+            assertThat(read(query).phrases()).noneMatch(phrase -> phrase.in(said).isEmpty());
+          }
+          assertThat(read("-" + word).without().getFirst().in(said)).isNotEmpty();
+        });
+  }
+}

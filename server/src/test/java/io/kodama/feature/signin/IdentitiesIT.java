@@ -1,0 +1,452 @@
+package io.kodama.feature.signin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.nimbusds.jwt.JWTClaimsSet;
+import io.kodama.app.api.ApiClient;
+import io.kodama.app.api.ApiFixture;
+import io.kodama.app.api.Person;
+import io.kodama.app.api.Reply;
+import io.kodama.feature.signin.oidc.SmallProvider;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.config.TeamChoices;
+import io.kodama.platform.config.TeamConfig.Registration;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Signing in at a company's provider, with whatever such providers may say. */
+class IdentitiesIT {
+
+  private final ApiFixture api = ApiFixture.shared();
+  private final SmallProvider provider = new SmallProvider();
+  private final String subject = UUID.randomUUID().toString();
+  private ApiClient server = serve(Registration.OPEN, List.of(), Map.of());
+
+  private ApiClient serve(
+      Registration registration, List<String> domains, Map<String, List<Long>> rooms) {
+    TeamChoices choices =
+        new TeamChoices(
+            Optional.empty(),
+            Optional.of(registration),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    return api.serve(choices, provider.config("company", domains, rooms));
+  }
+
+  @AfterEach
+  void end() {
+    provider.close();
+  }
+
+  private Reply call(String path, Object body) {
+    return server.call(null, "POST", path, body);
+  }
+
+  /** Goes there, signs in, and comes back. */
+  private Reply confirm(Consumer<JWTClaimsSet.Builder> claims) {
+    Reply way = call("/auth/providers/company", "");
+    return comeBack(way.text("ticket"), provider.signIn(way.text("url"), claims));
+  }
+
+  private Reply comeBack(String ticket, Map<String, String> answer) {
+    Map<String, String> back = new HashMap<>(answer);
+    back.put("ticket", ticket);
+    return call("/auth/providers/company/identity", back);
+  }
+
+  private void person(JWTClaimsSet.Builder claims) {
+    claims.subject(subject).claim("preferred_username", "sakura@morino.example");
+  }
+
+  private String identity() {
+    return confirm(this::person).text("identity");
+  }
+
+  private Reply register(String identity, Map<String, String> more) {
+    Map<String, String> account = new HashMap<>(more);
+    account.put("identity", identity);
+    account.putIfAbsent("username", api.newName());
+    return call("/auth/identity/account", account);
+  }
+
+  private Person person(Reply session) {
+    assertThat(session.status()).as(session.body()).isBetween(200, 201);
+    JsonNode user = session.json().get("user");
+    return new Person(
+        server,
+        UserId.parse(user.get("user_id").textValue()).orElseThrow(),
+        user.get("username").textValue(),
+        session.text("access_token"));
+  }
+
+  private Reply signIn(String identity) {
+    return call("/auth/identity", Map.of("identity", identity));
+  }
+
+  @Test
+  void shouldMakeAnAccountAndOpenItFromThenOn() {
+    Reply first = confirm(this::person);
+    assertThat(first.json().get("known").booleanValue()).isFalse();
+    assertThat(first.text("username")).isEqualTo("sakura");
+    assertThat(signIn(first.text("identity")).status()).isEqualTo(404);
+
+    Person made = person(register(first.text("identity"), Map.of()));
+    Reply again = confirm(this::person);
+
+    assertThat(again.json().get("known").booleanValue()).isTrue();
+    assertThat(person(signIn(again.text("identity"))).userId()).isEqualTo(made.userId());
+    assertThat(signIn(again.text("identity")).code()).as("good once").isEqualTo("identity_invalid");
+    assertThat(register(identity(), Map.of()).code()).isEqualTo("identity_taken");
+  }
+
+  @Test
+  void shouldOpenAnAccountThatItsPersonHasLinkedAndNoOther() {
+    Person ann = api.registered().at(server);
+    Consumer<JWTClaimsSet.Builder> alike =
+        claims ->
+            claims
+                .subject(subject)
+                .claim("preferred_username", ann.username())
+                .claim("email", ann.username() + "@morino.example")
+                .claim("email_verified", true);
+    assertThat(confirm(alike).json().get("known").booleanValue()).isFalse();
+
+    String identity = confirm(alike).text("identity");
+    assertThat(
+            ann.post("/auth/identities", Map.of("identity", identity, "password", "a guess"))
+                .code())
+        .isEqualTo("wrong_password");
+    Map<String, String> link = Map.of("identity", identity, "password", ApiFixture.PASSWORD);
+    assertThat(ann.post("/auth/identities", link).status()).isEqualTo(204);
+    assertThat(ann.post("/auth/identities", link).status()).isEqualTo(204);
+    assertThat(api.registered().at(server).post("/auth/identities", link).code())
+        .isEqualTo("identity_taken");
+
+    assertThat(person(signIn(confirm(alike).text("identity"))).userId()).isEqualTo(ann.userId());
+    JsonNode kept = ann.get("/auth/identities").json().at("/identities/0");
+    assertThat(kept.get("provider").textValue()).isEqualTo("Morino");
+    assertThat(kept.get("label").textValue()).isEqualTo(ann.username() + "@morino.example");
+    String path = "/auth/identities/" + kept.get("identity_id").textValue();
+    assertThat(ann.delete(path).status()).isEqualTo(204);
+    assertThat(signIn(confirm(alike).text("identity")).status()).isEqualTo(404);
+  }
+
+  @Test
+  void shouldNotLetAnybodyLockThemselvesOut() {
+    Person made = person(register(identity(), Map.of()));
+    String id = made.get("/auth/identities").json().at("/identities/0/identity_id").textValue();
+
+    assertThat(made.delete("/auth/identities/" + id).code()).isEqualTo("only_way_in");
+
+    Map<String, String> first = Map.of("password", "", "new_password", ApiFixture.PASSWORD);
+    assertThat(
+            api.withTokenFrom(ApiFixture.CONFIGURED_KEY, made).put("/auth/password", first).code())
+        .as("without a session of the user's own")
+        .isEqualTo("wrong_password");
+    assertThat(made.put("/auth/password", first).status()).isEqualTo(204);
+    assertThat(made.put("/auth/password", first).code()).as("once").isEqualTo("wrong_password");
+    assertThat(api.person().put("/auth/password", first).code())
+        .as("of an application's user")
+        .isEqualTo("wrong_password");
+    assertThat(made.delete("/auth/identities/" + id).status()).isEqualTo(204);
+  }
+
+  @Test
+  void shouldLetInByTheSameRulesAsWithAPassword() {
+    server = serve(Registration.INVITE, List.of(), Map.of());
+    RoomId room = api.group(api.admin());
+    String code =
+        api.admin().post("/invites", Map.of("room_ids", List.of(room.toString()))).text("code");
+    assertThat(register(identity(), Map.of()).code()).isEqualTo("registration_closed");
+    assertThat(register(identity(), Map.of("invite", "x")).code()).isEqualTo("invite_invalid");
+
+    Person made = person(register(identity(), Map.of("invite", code)));
+
+    assertThat(made.get("/rooms").each("rooms", "room_id")).containsExactly(room.toString());
+    api.admin().patch("/admin/users/" + made.id(), Map.of("deactivated", true));
+    assertThat(signIn(identity()).code()).isEqualTo("deactivated");
+  }
+
+  /** Each of these would let somebody in as another, or by what is long over. */
+  @Test
+  void shouldRefuseWhatDoesNotProveWhoSomebodyIs() {
+    Instant now = Instant.now();
+    Map<String, Consumer<JWTClaimsSet.Builder>> wrong =
+        Map.of(
+            "of another sign-in", claims -> claims.claim("nonce", "another"),
+            "for another server", claims -> claims.audience("shop"),
+            "of another provider", claims -> claims.issuer("https://login.example.com"),
+            "expired", claims -> claims.expirationTime(Date.from(now.minusSeconds(600))),
+            "of the future", claims -> claims.issueTime(Date.from(now.plusSeconds(600))),
+            "of nobody", claims -> claims.subject(null));
+
+    wrong.forEach(
+        (what, claims) ->
+            assertThat(confirm(claims).code()).as(what).isEqualTo("identity_invalid"));
+    Consumer<JWTClaimsSet.Builder> clockOfTheProviderIsBehind =
+        claims -> claims.expirationTime(Date.from(now.minus(Duration.ofSeconds(60))));
+    assertThat(confirm(clockOfTheProviderIsBehind).status()).isEqualTo(200);
+  }
+
+  @Test
+  void shouldTakeNothingThatBeganInAnotherBrowser() {
+    Reply way = call("/auth/providers/company", "");
+    Reply others = call("/auth/providers/company", "");
+    Map<String, String> answer = provider.signIn(way.text("url"), this::person);
+    Map<String, String> withOthersState = new HashMap<>(answer);
+    withOthersState.putAll(
+        Map.of("state", provider.signIn(others.text("url"), this::person).get("state")));
+    Map<String, String> fromElsewhere = new HashMap<>(answer);
+    fromElsewhere.put("issuer", "https://login.example.com");
+
+    assertThat(comeBack(others.text("ticket"), answer).code()).isEqualTo("identity_invalid");
+    // The state is right, and the code is somebody else's: only PKCE tells.
+    assertThat(comeBack(others.text("ticket"), withOthersState).code())
+        .isEqualTo("identity_invalid");
+    assertThat(comeBack("nonsense", answer).code()).isEqualTo("identity_invalid");
+    assertThat(comeBack(way.text("ticket"), fromElsewhere).code()).isEqualTo("identity_invalid");
+    assertThat(comeBack(way.text("ticket"), answer).code())
+        .as("once")
+        .isEqualTo("identity_invalid");
+    assertThat(confirm(this::person).status()).isEqualTo(200);
+  }
+
+  @Test
+  void shouldKnowTheProvidersNewKeyAtOnce() {
+    assertThat(confirm(this::person).status()).isEqualTo(200);
+    provider.changeKey();
+    assertThat(confirm(this::person).status()).isEqualTo(200);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"true", "text", "false", "none", "elsewhere"})
+  void shouldAskForAVerifiedAddressWhereOnlyACompanyMayCome(String verified) {
+    server = serve(Registration.OPEN, List.of("morino.example"), Map.of());
+    Reply reply =
+        confirm(
+            claims -> {
+              String domain = verified.equals("elsewhere") ? "example.com" : "morino.example";
+              claims.subject(subject).claim("email", "sakura@" + domain);
+              switch (verified) {
+                case "true", "elsewhere" -> claims.claim("email_verified", true);
+                case "text" -> claims.claim("email_verified", "true");
+                case "false" -> claims.claim("email_verified", false);
+                default -> {}
+              }
+            });
+
+    boolean belongs = verified.equals("true") || verified.equals("text");
+    assertThat(reply.status()).isEqualTo(belongs ? 200 : 403);
+    assertThat(belongs || reply.code().equals("identity_refused")).isTrue();
+  }
+
+  @Test
+  void shouldLeadGroupsIntoTheirRoomsAndOutAgain() {
+    Person owner = api.person();
+    RoomId sales = api.group(owner);
+    RoomId garden = api.group(owner);
+    server =
+        serve(
+            Registration.OPEN,
+            List.of(),
+            Map.of("sales", List.of(sales.value()), "garden", List.of(garden.value())));
+    Person made = person(register(in("sales", "admins"), Map.of()));
+    assertThat(made.get("/rooms").each("rooms", "room_id")).containsExactly(sales.toString());
+    api.revocations.refresh();
+    assertThat(made.get("/stats").status()).isEqualTo(200);
+
+    // More groups than fit into a token: nothing is known, and nothing changes.
+    Map<String, Object> elsewhere = Map.of("groups", "src1");
+    String tooMany =
+        confirm(claims -> claims.subject(subject).claim("_claim_names", elsewhere))
+            .text("identity");
+    person(signIn(tooMany));
+    assertThat(made.get("/rooms").each("rooms", "room_id")).containsExactly(sales.toString());
+
+    person(signIn(in("garden")));
+
+    assertThat(made.get("/rooms").each("rooms", "room_id")).containsExactly(garden.toString());
+    api.revocations.refresh();
+    assertThat(made.get("/stats").status()).isEqualTo(403);
+    made.post("/rooms/" + garden + "/leave");
+    person(signIn(in("garden")));
+    assertThat(made.get("/rooms").each("rooms", "room_id")).as("who left stays out").isEmpty();
+  }
+
+  private String in(String... groups) {
+    return confirm(claims -> claims.subject(subject).claim("groups", List.of(groups)))
+        .text("identity");
+  }
+
+  @Test
+  void shouldSayThatAProviderIsAway() {
+    provider.close();
+    Reply reply = call("/auth/providers/company", "");
+    assertThat(reply.status()).isEqualTo(503);
+    assertThat(reply.headers().firstValue("Retry-After")).isPresent();
+    assertThat(call("/auth/providers/nobody", "").status()).isEqualTo(404);
+    assertThat(server.call(null, "GET", "/auth/providers").each("providers", "name"))
+        .containsExactly("Morino");
+  }
+
+  private Reply expect(Person user, Map<String, String> who) {
+    Map<String, String> body = new HashMap<>(who);
+    body.put("provider_id", "company");
+    return api.admin().at(server).post("/admin/users/" + user.id() + "/identities", body);
+  }
+
+  private Consumer<JWTClaimsSet.Builder> withAddress(String email, boolean verified) {
+    return claims ->
+        claims.subject(subject).claim("email", email).claim("email_verified", verified);
+  }
+
+  @Test
+  void shouldOpenTheAccountThatAnAdministratorHasMeantForAnAddress() {
+    Person ann = api.registered().at(server);
+    Person bob = api.registered().at(server);
+    String address = ann.username() + "@morino.example";
+
+    Reply expected = expect(ann, Map.of("email", address.toUpperCase(Locale.ROOT)));
+
+    assertThat(expected.json().at("/identities/0/expected").booleanValue()).isTrue();
+    assertThat(expect(ann, Map.of("email", address)).status()).as("again").isEqualTo(201);
+    assertThat(expect(bob, Map.of("email", address)).code()).isEqualTo("identity_taken");
+    assertThat(confirm(withAddress(address, false)).json().get("known").booleanValue())
+        .as("an address that the provider has not verified")
+        .isFalse();
+    Reply confirmed = confirm(withAddress(address, true));
+    assertThat(person(signIn(confirmed.text("identity"))).userId()).isEqualTo(ann.userId());
+    assertThat(person(signIn(identity())).userId()).as("by subject then").isEqualTo(ann.userId());
+    Consumer<JWTClaimsSet.Builder> heir =
+        claims -> {
+          withAddress(address, true).accept(claims);
+          claims.subject(UUID.randomUUID().toString());
+        };
+    Reply other = confirm(heir);
+    assertThat(other.json().get("known").booleanValue()).as("the address, again").isFalse();
+    JsonNode all = api.admin().get("/admin/users/" + ann.id() + "/identities").json();
+    assertThat(all.get("identities")).hasSize(1);
+    assertThat(all.at("/identities/0").has("expected")).isFalse();
+  }
+
+  @Test
+  void shouldOpenTheAccountThatAnAdministratorHasMeantForASubjectAndNoMoreOnceThatIsTakenAway() {
+    Person ann = api.registered().at(server);
+    expect(ann, Map.of("subject", subject));
+    Person in = person(signIn(identity()));
+    assertThat(in.userId()).isEqualTo(ann.userId());
+
+    String path = "/admin/users/" + ann.id() + "/identities";
+    String id = api.admin().get(path).json().at("/identities/0/identity_id").textValue();
+    assertThat(api.admin().delete(path + "/" + id).status()).isEqualTo(204);
+
+    assertThat(signIn(identity()).status()).isEqualTo(404);
+    String second =
+        expect(ann, Map.of("subject", subject)).json().at("/identities/0/identity_id").textValue();
+    assertThat(api.admin().delete(path + "/" + second).status()).isEqualTo(204);
+    assertThat(confirm(this::person).json().get("known").booleanValue()).isFalse();
+  }
+
+  @Test
+  void shouldSayWhatAnAdministratorHasToName() {
+    Person ann = api.person();
+
+    for (Map<String, String> wrong :
+        List.of(
+            Map.<String, String>of(),
+            Map.of("email", "x"),
+            Map.of("subject", " "),
+            Map.of("subject", "x", "email", "x@y.example"),
+            Map.of("subject", "x".repeat(256)))) {
+      assertThat(expect(ann, wrong).status()).as(wrong.toString()).isEqualTo(422);
+    }
+  }
+
+  /** Okta's ID token: an address and groups, but no {@code email_verified}. */
+  private void oktaUser(JWTClaimsSet.Builder claims) {
+    claims.subject(subject).claim("email", "sakura@morino.example").claim("groups", List.of("x"));
+  }
+
+  private static Map<String, Object> userInfo(String sub, String email, boolean verified) {
+    return Map.of("sub", sub, "email", email, "email_verified", verified);
+  }
+
+  @Test
+  void shouldAskUserInfoWhetherTheAddressIsVerified() {
+    server = serve(Registration.OPEN, List.of("morino.example"), Map.of());
+
+    provider.userInfo(200, userInfo(subject, "Sakura@morino.example", true));
+    assertThat(confirm(this::oktaUser).status()).isEqualTo(200);
+    assertThat(confirm(claims -> oktaUser(claims.claim("email_verified", false))).code())
+        .as("the ID token takes precedence")
+        .isEqualTo("identity_refused");
+
+    for (Map<String, Object> unproven :
+        List.of(
+            userInfo(subject, "sakura@morino.example", false),
+            userInfo(subject, "sakura@elsewhere.example", true),
+            userInfo("another subject", "sakura@morino.example", true))) {
+      provider.userInfo(200, unproven);
+      assertThat(confirm(this::oktaUser).code()).as("%s", unproven).isEqualTo("identity_refused");
+    }
+  }
+
+  @Test
+  void shouldFailOnAUserInfoOutageOnlyWhenItsClaimsAreNeeded() {
+    provider.userInfo(503, Map.of());
+
+    assertThat(confirm(this::oktaUser).status()).isEqualTo(200);
+    assertThat(confirm(this::person).status()).as("groups are unknown").isEqualTo(503);
+    server = serve(Registration.OPEN, List.of("morino.example"), Map.of());
+    assertThat(confirm(this::oktaUser).status()).isEqualTo(503);
+  }
+
+  @Test
+  void shouldAcceptHs256OnlyWithTheClientSecret() {
+    provider.signWithHmac(SmallProvider.SECRET, "HS256");
+    assertThat(confirm(this::person).status()).isEqualTo(200);
+
+    for (String wrongKey : List.of(SmallProvider.SECRET + "x", provider.publicKey())) {
+      provider.signWithHmac(wrongKey, "HS256");
+      assertThat(confirm(this::person).code()).isEqualTo("identity_invalid");
+    }
+  }
+
+  @Test
+  void shouldRefuseHs256ThatTheProviderDoesNotAdvertise() {
+    provider.signWithHmac(SmallProvider.SECRET, "ES256");
+
+    assertThat(confirm(this::person).code()).isEqualTo("identity_invalid");
+  }
+
+  @Test
+  void shouldRefuseHs256WithAShortSecret() {
+    provider.useSecret("short");
+    // HMAC pads a key with zeros, so this signature matches the short secret.
+    provider.signWithHmac("short" + "\0".repeat(27), "HS256");
+    server = serve(Registration.OPEN, List.of(), Map.of());
+
+    assertThat(confirm(this::person).code()).isEqualTo("identity_invalid");
+  }
+}

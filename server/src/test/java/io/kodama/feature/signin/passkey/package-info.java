@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.feature.signin.passkey;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,14 @@
+package io.kodama.feature.signin.password;
+
+import java.time.Duration;
+
+/** Password hashing for tests that are not about its cost. */
+public final class TestPasswords {
+
+  private TestPasswords() {}
+
+  /** Returns a hasher whose hashes use 64 KiB instead of 19 MiB. */
+  public static PasswordHasher fastHasher() {
+    return new PasswordHasher(2, Duration.ofSeconds(60), 64);
+  }
+}

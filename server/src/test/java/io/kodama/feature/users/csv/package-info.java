@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.feature.users.csv;
+
+import org.jspecify.annotations.NullMarked;

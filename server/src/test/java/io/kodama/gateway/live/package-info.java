@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.gateway.live;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The gateway with a real database, worker and socket, and everything else in one process. */
-@NullMarked
-package io.kodama.gateway;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.gateway.socket;
-
-import org.jspecify.annotations.NullMarked;

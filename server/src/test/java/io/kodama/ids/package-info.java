@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.ids;
-
-import org.jspecify.annotations.NullMarked;

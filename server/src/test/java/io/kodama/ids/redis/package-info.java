@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.ids.redis;
-
-import org.jspecify.annotations.NullMarked;

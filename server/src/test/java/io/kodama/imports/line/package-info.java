@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.imports.line;
-
-import org.jspecify.annotations.NullMarked;

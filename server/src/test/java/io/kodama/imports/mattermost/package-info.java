@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.imports.mattermost;
-
-import org.jspecify.annotations.NullMarked;

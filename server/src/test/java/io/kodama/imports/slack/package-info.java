@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.imports.slack;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.live.memory;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.live;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.live.redis;
-
-import org.jspecify.annotations.NullMarked;

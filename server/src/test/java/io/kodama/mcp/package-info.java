@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.mcp;
-
-import org.jspecify.annotations.NullMarked;

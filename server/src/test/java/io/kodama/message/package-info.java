@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.message;
-
-import org.jspecify.annotations.NullMarked;

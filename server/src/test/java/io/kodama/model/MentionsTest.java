@@ -1,0 +1,79 @@
+package io.kodama.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MentionsTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "@ann, ann",
+    "hello @ANN!, ann",
+    "こんにちは@annさん, ann",
+    "＠ａｎｎ, ann",
+    "明日は＠Annですか, ann",
+    "(@ann), ann",
+    "_@ann, ann",
+    "@ann. Thanks, ann",
+    "@ann.smith, ann",
+    "@ann.smith, ann.smith",
+    "@ann-2, ann",
+    "田中さん@田中さんへ, 田中",
+    "@田中san, 田中",
+    "@ﾀﾞﾝ, ダン",
+    "@か\u3099く, がく",
+    "@anna and @ann, ann"
+  })
+  void shouldKnowWhereANameStands(String text, String name) {
+    assertThat(names(text)).anySatisfy(names -> assertThat(names).contains(name));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "@anna, ann",
+    "@ann_, ann",
+    "@ann2, ann",
+    "＠ａｎｎａ, ann",
+    "joe@ann.example, ann",
+    "1@ann, ann",
+    "@ ann, ann",
+    "ann, ann",
+    "@か\u3099く, か",
+    "@ﾀﾞﾝ, タ"
+  })
+  void shouldKnowWhereNoneStands(String text, String name) {
+    assertThat(names(text)).noneSatisfy(names -> assertThat(names).contains(name));
+  }
+
+  @Test
+  void shouldPutTheLongestNameOfAPlaceFirst() {
+    assertThat(names("@ann.smithさん, @Bob"))
+        .containsExactly(
+            List.of("ann.smithさん", "ann.smithさ", "ann.smith", "ann.", "ann"), List.of("bob"));
+    assertThat(names("@" + "あ".repeat(100)).getFirst()).hasSize(64);
+  }
+
+  private static List<List<String>> names(String text) {
+    return Mentions.in(text).stream()
+        .map(place -> place.names().stream().map(Mentions.Name::text).toList())
+        .toList();
+  }
+
+  @Test
+  void shouldCountWhereTheLongestKnownNameStandsInCharacters() {
+    UserId ann = new UserId(7);
+    UserId smith = new UserId(8);
+    Map<String, Optional<UserId>> known =
+        Map.of("ann", Optional.of(ann), "ann.smith", Optional.of(smith), "all", Optional.empty());
+
+    assertThat(Mentions.of(Mentions.in("🌲 @ann.smithさん、＠Ａｎｎさん@ken @all!"), known))
+        .containsExactly(
+            new Mention(2, 12, smith), new Mention(15, 19, ann), new Mention(26, 30, null));
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.model;
+
+import org.jspecify.annotations.NullMarked;

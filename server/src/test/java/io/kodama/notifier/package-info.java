@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.notifier;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.operations.memory;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.operations.redis;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.pictures;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,63 @@
+package io.kodama.platform.blob;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kodama.model.UploadId;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+/** What every place for parts promises. */
+public abstract class UploadPartsContractTest {
+
+  private static final UploadId ID = new UploadId(18_236_051_738_911L);
+  private static final UploadId OTHER = new UploadId(18_236_051_738_912L);
+
+  /** One that sees what all others of this test have kept. */
+  protected abstract UploadParts open() throws IOException;
+
+  /** An empty file, where the vault beside it has its drafts. */
+  protected abstract Path newDraft() throws IOException;
+
+  private static String text(UploadParts parts, UploadId upload, long part) throws IOException {
+    try (InputStream in = parts.read(upload, part)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  @Test
+  void shouldKeepPartsUntilTheirUploadIsRemoved() throws IOException {
+    UploadParts parts = open();
+    Path draft = Files.writeString(newDraft(), "花");
+    parts.keep(ID, 7, draft);
+    parts.keep(ID, 12, Files.writeString(newDraft(), "見"));
+    parts.keep(OTHER, 7, Files.writeString(newDraft(), "other"));
+
+    assertThat(draft).doesNotExist();
+    assertThat(text(open(), ID, 7)).isEqualTo("花");
+    assertThat(text(open(), ID, 12)).isEqualTo("見");
+    parts.remove(ID);
+    parts.remove(ID);
+
+    assertThatThrownBy(() -> text(parts, ID, 7)).isInstanceOf(IOException.class);
+    assertThat(text(parts, OTHER, 7)).isEqualTo("other");
+  }
+
+  @Test
+  void shouldRemoveWhatNobodyTouched() throws IOException {
+    UploadParts parts = open();
+    parts.keep(ID, 7, Files.writeString(newDraft(), "left"));
+
+    parts.removeUntouched(Instant.now().minus(Duration.ofDays(1)));
+    assertThat(text(parts, ID, 7)).isEqualTo("left");
+
+    parts.removeUntouched(Instant.now().plus(Duration.ofDays(1)));
+    assertThatThrownBy(() -> text(parts, ID, 7)).isInstanceOf(IOException.class);
+  }
+}

@@ -1,0 +1,22 @@
+package io.kodama.platform.blob.folder;
+
+import io.kodama.platform.blob.UploadParts;
+import io.kodama.platform.blob.UploadPartsContractTest;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+
+class FolderPartsTest extends UploadPartsContractTest {
+
+  @TempDir Path folder;
+
+  @Override
+  protected UploadParts open() throws IOException {
+    return new FolderVault(folder).parts();
+  }
+
+  @Override
+  protected Path newDraft() throws IOException {
+    return new FolderVault(folder).newDraft();
+  }
+}

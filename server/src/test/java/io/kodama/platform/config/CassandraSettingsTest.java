@@ -1,0 +1,109 @@
+package io.kodama.platform.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class CassandraSettingsTest {
+
+  private static final Map<String, String> CLUSTER =
+      Map.of(
+          "composition", "cluster",
+          "db.url", "jdbc:postgresql://db/kodama",
+          "redis.url", "redis://redis:6379",
+          "rabbit.urls", "amqp://rabbit:5672");
+
+  private static ConfigSources cluster(String... more) {
+    Map<String, String> settings = new HashMap<>(CLUSTER);
+    for (int i = 0; i < more.length; i += 2) {
+      settings.put(more[i], more[i + 1]);
+    }
+    return new ConfigSources().flags(settings);
+  }
+
+  @Test
+  void shouldLeaveMessagesInPostgresUnlessNodesAreNamed() {
+    assertThat(cluster("cassandra.keyspace", "other").load().cassandra()).isEmpty();
+  }
+
+  @Test
+  void shouldTakeNodesWithOrWithoutAPort() {
+    CassandraConfig config =
+        cluster("cassandra.nodes", "one, two:19042", "cassandra.replication", "asia:3, europe:2")
+            .load()
+            .cassandra()
+            .orElseThrow();
+
+    assertThat(config.nodes()).isEqualTo(List.of("one:9042", "two:19042"));
+    assertThat(config.copies()).isEqualTo(Map.of("asia", 3, "europe", 2));
+    assertThat(config.takesNew()).isTrue();
+  }
+
+  @Test
+  void shouldLetWorkersPutMoreTogetherWhereNewMessagesGoThere() {
+    assertThat(cluster().load().worker().batchDrafts()).isEqualTo(500);
+    assertThat(
+            cluster("cassandra.nodes", "one", "cassandra.takes-new", "false")
+                .load()
+                .worker()
+                .prefetchFrames())
+        .isEqualTo(32);
+
+    WorkerConfig worker =
+        cluster("cassandra.nodes", "one", "worker.prefetch-frames", "900").load().worker();
+
+    assertThat(worker.batchDrafts()).isEqualTo(4_000);
+    assertThat(worker.prefetchFrames()).isEqualTo(900);
+  }
+
+  @Test
+  void shouldRefuseWhatIsNoNodeNoKeyspaceAndNoNumberOfCopies() {
+    assertThatThrownBy(
+            () ->
+                cluster(
+                        "cassandra.nodes", "cassandra://one",
+                        "cassandra.keyspace", "kodama; DROP",
+                        "cassandra.replication", "asia:0")
+                    .load())
+        .hasMessageContaining("cassandra.nodes")
+        .hasMessageContaining("cassandra.keyspace")
+        .hasMessageContaining("cassandra.replication");
+  }
+
+  @Test
+  void shouldNotTellThePassword() {
+    CassandraConfig config =
+        cluster("cassandra.nodes", "one", "cassandra.password", "hidden")
+            .load()
+            .cassandra()
+            .orElseThrow();
+
+    assertThat(config.password()).isEqualTo("hidden");
+    assertThat(config.toString()).doesNotContain("hidden");
+  }
+
+  /** One process with everything inside is to stay one. */
+  @Test
+  void shouldSayThatAServerByItselfUsesNone() {
+    ConfigSources alone = new ConfigSources().flags(Map.of("cassandra.nodes", "one"));
+
+    assertThat(alone.load().cassandra()).isEmpty();
+    assertThat(alone.warnings())
+        .anySatisfy(warning -> assertThat(warning).startsWith("cassandra.nodes is not used"));
+  }
+
+  @Test
+  void shouldNotTakeWhoVouchesForConnectionsThatAreNotEncrypted() {
+    assertThatThrownBy(
+            () ->
+                cluster("cassandra.nodes", "one", "cassandra.tls-authority", "ca.pem")
+                    .load()
+                    .cassandra())
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContaining("cassandra.tls: true");
+  }
+}

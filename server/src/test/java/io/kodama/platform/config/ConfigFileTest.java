@@ -1,0 +1,294 @@
+package io.kodama.platform.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Settings files as people write and save them. */
+class ConfigFileTest {
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "00501234", "010", "0x1F", "1e3", "1.10", "12:30", "1_000", "2026-12-18", "no", "Yes",
+            "off",
+        ".inf", ".5", "+1", "-0", "=", "a:b", "a#b", "é", "12:30:45.6", "0b11", "1,2"
+      })
+  void shouldTakeEveryValueAsItIsWritten(String written) throws IOException {
+    Config config = load("auth: {admins: [\"" + written + "\"]}\n" + cluster(written));
+
+    assertThat(config.db().orElseThrow().password()).isEqualTo(written);
+    assertThat(config.auth().admins()).isEqualTo(List.of(written.split(",")));
+  }
+
+  @Test
+  void shouldTakeKeysAndItemsOfListsAsTheyAreWrittenToo() throws IOException {
+    assertThat(load("auth:\n  admins: [007, no, ~, null, 2026-12-18]\n").auth().admins())
+        .containsExactly("007", "no", "~", "null", "2026-12-18");
+    assertThat(problems("on: 1\n")).singleElement().asString().startsWith("on: there is no such");
+  }
+
+  @Test
+  void shouldLeaveTheDefaultWhereNothingIsSetAndSayWhereThatIsDoubtful() throws IOException {
+    ConfigSources sources = new ConfigSources().file(yaml("http: {port: , host: ~}\nredis:\n"));
+
+    assertThat(sources.load().http().port()).isEqualTo(8080);
+    assertThat(sources.load().http().host()).isEqualTo("0.0.0.0");
+    assertThat(sources.warnings()).anyMatch(w -> w.startsWith("http.host: ~ means 'not set'"));
+  }
+
+  @Test
+  void shouldJoinSectionsThatAreWrittenTwice() throws IOException {
+    Config config = load("http:\n  port: 9000\nhttp:\n  host: 127.0.0.1\nhttp.max-requests: 7\n");
+
+    assertThat(config.http().port()).isEqualTo(9000);
+    assertThat(config.http().host()).isEqualTo("127.0.0.1");
+    assertThat(config.http().maxRequests()).isEqualTo(7);
+  }
+
+  @Test
+  void shouldTakeTheLastOfTwoValuesAndNameBothLines() throws IOException {
+    Path file = yaml("http:\n  port: 9000\nlog:\n  format: json\nhttp:\n  port: 9001\n");
+    ConfigSources sources = new ConfigSources().file(file);
+
+    assertThat(sources.load().http().port()).isEqualTo(9001);
+    assertThat(sources.warnings())
+        .containsExactly(
+            "http.port is written twice in " + file + ", in lines 2 and 6; the last one counts");
+  }
+
+  @Test
+  void shouldNameEverythingThatIsWrongAtOnceWithItsPlaceAndTheNearestName() throws IOException {
+    Path file = yaml("trusted_proxies: [a]\nheartbeat: 25\nauht:\n  admins: x\nhttp: {port: x}\n");
+
+    assertThat(problems(file))
+        .containsExactlyInAnyOrder(
+            "trusted_proxies: there is no such setting (%s, line 1, column 18); did you mean http.trusted-proxies?"
+                .formatted(file),
+            "heartbeat: there is no such setting (%s, line 2, column 12); did you mean worker.heartbeat or gateway.heartbeat?"
+                .formatted(file),
+            "auht.admins: there is no such setting (%s, line 4, column 11); did you mean auth.admins?"
+                .formatted(file),
+            "http.port: 'x' is not allowed (%s, line 5, column 14); allowed: 0 to 65535"
+                .formatted(file));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "http.prot, http.port",
+    "HTTP.Port, http.port",
+    "idleTimeout, http.idle-timeout",
+    "port, http.port or mail.port",
+    "data, data.dir",
+    "http.tls-cert, http.tls-certificate",
+    "redis.ulr, redis.url",
+    "db.passwrd, db.password",
+  })
+  void shouldFindTheNameThatWasMeant(String written, String meant) throws IOException {
+    assertThat(problems(written + ": 1\n"))
+        .singleElement()
+        .asString()
+        .endsWith("did you mean " + meant + "?");
+  }
+
+  @Test
+  void shouldSuggestNothingForWhatIsLikeNothing() throws IOException {
+    assertThat(problems("zzz: 1\n")).singleElement().asString().doesNotContain("did you mean");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+  void shouldReadTheEncodingsThatTellThemselves(String charset) throws IOException {
+    for (String mark : List.of("", "\uFEFF")) {
+      String text = mark + "# こだま\r\nhttp:\r\n  port: 9000\r\n";
+      Path file = Files.write(folder.resolve("f.yaml"), text.getBytes(Charset.forName(charset)));
+
+      assertThat(new ConfigSources().file(file).load().http().port()).isEqualTo(9000);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "windows-31j, 設定, Shift_JIS (CP932)",
+    "windows-31j, パスワード, Shift_JIS (CP932)",
+    "windows-1252, Zürich, Windows-1252",
+    "windows-1252, détails, Windows-1252",
+  })
+  void shouldNameAnotherEncodingAndWhereItBegins(String charset, String word, String named)
+      throws IOException {
+    byte[] bytes = ("http:\n  port: 9000\n# " + word + "\n").getBytes(Charset.forName(charset));
+    Path file = Files.write(folder.resolve("old.yaml"), bytes);
+
+    assertThat(problems(file))
+        .containsExactly(
+            file
+                + ": line 3 is not in UTF-8 but in another encoding, such as "
+                + named
+                + "; save the file as UTF-8");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "http:\\n\\tport: 1 | line 2, column 1 is not YAML",
+        "a: b: c | line 1, column 5 is not YAML",
+        "# a\\nport：8080\\nlog: | line 2 has a wide or a no-break sign",
+        "http:\\n  port: 9000 | line 2 has a wide or a no-break sign",
+        "http:\\n　port: 9000 | line 2 has a wide or a no-break sign",
+        "port8080 | a setting is written as 'key: value'",
+        "- a | a setting is written as 'key: value'",
+        "http: {port: {{ port }}} | a setting is written as 'key: value'",
+        "a: 1\\n---\\nb: 2 | line 2, column 1 is not YAML",
+        "db:\\n  password: !x1 | db.password: a value that begins with ! needs quotes",
+        "db: {password: &x1 } | db.password: a value that begins with & needs quotes",
+        "http: &h {a: *h} | this section holds itself",
+        "auth: {admins: [{a: b}]} | auth.admins: a list of plain values is needed",
+        "x: '\\u0007' | line 1 has a character that no text has (U+0007)",
+      })
+  void shouldSayWhyATextIsNoSettings(String text, String problem) throws IOException {
+    String plain = text.replace("\\n", "\n").replace("\\t", "\t").replace("\\u0007", "\u0007");
+
+    assertThat(problems(plain)).singleElement().asString().contains(problem);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "*hidden",
+        "!hidden",
+        "!hidden!x",
+        "&hidden",
+        "%hidden",
+        "@hidden",
+        "'hidden",
+        "{hidden"
+      })
+  void shouldNotShowHalfAPasswordThatIsMissingItsQuotes(String password) throws IOException {
+    assertThat(problems("db:\n  password: " + password + "\n"))
+        .isNotEmpty()
+        .noneMatch(problem -> problem.contains("hidden"));
+  }
+
+  @Test
+  void shouldSayThatAFileSetsNothing() throws IOException {
+    Path file = yaml("# http:\n#   port: 9000\n");
+    ConfigSources sources = new ConfigSources().file(file);
+    sources.load();
+
+    assertThat(sources.warnings())
+        .containsExactly(file + " sets nothing: everything has its default");
+  }
+
+  @Test
+  void shouldSayWhyAFileCannotBeRead() {
+    assertThat(problems(folder.resolve("none.yaml")))
+        .containsExactly("the configuration: there is no file " + folder.resolve("none.yaml"));
+    assertThat(problems(folder))
+        .containsExactly("the configuration: " + folder + " is a folder, not a file");
+  }
+
+  @Test
+  void shouldSayWhoMayNotReadAFile() throws IOException {
+    Path file = yaml("http:\n");
+    String user = System.getProperty("user.name");
+
+    assertThat(SettingFile.why(file, new AccessDeniedException(file.toString())))
+        .isEqualTo(
+            "%s cannot be read: the user %s has no permission for it, which belongs to %s; use sudo, or for a service give its user read access"
+                .formatted(file, user, Files.getOwner(file).getName()));
+  }
+
+  @Test
+  void shouldTakeSharedPartsOfYaml() throws IOException {
+    Config config =
+        load(
+            "http: &a {port: 9000, idle-timeout: &t 7s}\ngateway: {drain: *t}\nlimits: {<<: {watched-users: 5}}\n");
+
+    assertThat(config.gateway().drain()).hasSeconds(7);
+    assertThat(config.gateway().maxWatched()).isEqualTo(5);
+  }
+
+  /** Whatever is in a file, it is settings or a sentence about them. */
+  @Test
+  void shouldAnswerAnyTextWithSettingsOrSentences() throws IOException {
+    Random random = new Random(20_261_218);
+    String[] parts = {
+      "http", "port", ":", ": ", "\n", "\n  ", "- ", "[", "]", "{", "}", ",", "9000", "~", "<<",
+          "&a",
+      "*a ", "!t ", "'", "\"", "|", ">", "#", "\t", "？", "\r\n", "---", "limits", "é", "\0", "%",
+          "@"
+    };
+    for (int i = 0; i < 1_000; i++) {
+      StringBuilder text = new StringBuilder();
+      for (int part = random.nextInt(14); part >= 0; part--) {
+        text.append(parts[random.nextInt(parts.length)]);
+      }
+      byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
+      if (random.nextInt(8) == 0) {
+        bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
+      }
+      ConfigSources sources =
+          new ConfigSources().file(Files.write(folder.resolve("any.yaml"), bytes));
+      try {
+        assertThat(sources.load()).as("%s", text).isNotNull();
+      } catch (ConfigException e) {
+        assertThat(e.problems()).as("%s", text).isNotEmpty().allMatch(p -> !p.isBlank());
+      }
+    }
+  }
+
+  /** Any text that YAML can write as a plain or quoted value comes back as it was. */
+  @Test
+  void shouldGiveBackAnyQuotedText() throws IOException {
+    Random random = new Random(7);
+    for (int i = 0; i < 200; i++) {
+      String text =
+          random
+              .ints(1 + random.nextInt(12), 0x20, 0x7F)
+              .boxed()
+              .map(Character::toString)
+              .reduce("", String::concat);
+      Config config = load(cluster("'" + text.replace("'", "''") + "'"));
+
+      assertThat(config.db().orElseThrow().password()).isEqualTo(text);
+    }
+  }
+
+  private static String cluster(String password) {
+    return "db: {url: 'jdbc:postgresql://h/d'}\ndb.password: " + password + "\n";
+  }
+
+  private Config load(String text) throws IOException {
+    return new ConfigSources().file(yaml(text)).load();
+  }
+
+  private List<String> problems(String text) throws IOException {
+    return problems(yaml(text));
+  }
+
+  private static List<String> problems(Path file) {
+    ConfigException failure =
+        catchThrowableOfType(ConfigException.class, () -> new ConfigSources().file(file).load());
+    return failure.problems();
+  }
+
+  private Path yaml(String text) throws IOException {
+    return Files.writeString(folder.resolve("kodama.yaml"), text);
+  }
+}

@@ -1,0 +1,267 @@
+package io.kodama.platform.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ConfigSourcesTest {
+
+  @TempDir Path folder;
+
+  @Test
+  void shouldStartFromDefaultsAlone() {
+    Config config = new ConfigSources().load();
+
+    assertThat(config.composition()).isEqualTo(Composition.EMBEDDED);
+    assertThat(config.http().port()).isEqualTo(8080);
+    assertThat(config.gateway().messages()).isEqualTo(Rate.perSecond(100, 500));
+    assertThat(config.auth().keyFile()).isEqualTo(Path.of("data/keys.json"));
+  }
+
+  @Test
+  void shouldPreferFlagsToEnvironmentToFileToDefaults() throws IOException {
+    Path file = yaml("http:\n  port: 1111\n  host: 127.0.0.1\ngateway:\n  drain: 5s\n");
+
+    Config config =
+        new ConfigSources()
+            .file(file)
+            .environment(Map.of("KODAMA_HTTP_PORT", "2222", "KODAMA_GATEWAY_DRAIN", "7s"))
+            .flags(Map.of("http.port", "3333"))
+            .load();
+
+    assertThat(config.http().port()).isEqualTo(3333);
+    assertThat(config.http().host()).isEqualTo("127.0.0.1");
+    assertThat(config.gateway().drain()).isEqualTo(Duration.ofSeconds(7));
+  }
+
+  @Test
+  void shouldReadListsFromYamlAndFromText() throws IOException {
+    Path file = yaml("rabbit:\n  urls:\n    - amqp://a\n    - amqp://b\n");
+    Map<String, String> rest =
+        Map.of(
+            "db.url",
+            "jdbc:postgresql://h/d",
+            "redis.url",
+            "redis://h",
+            "composition",
+            "cluster",
+            "roles",
+            "api, worker");
+
+    Config config = new ConfigSources().file(file).flags(rest).load();
+
+    assertThat(config.rabbitUrls()).containsExactly("amqp://a", "amqp://b");
+    assertThat(config.roles()).containsExactlyInAnyOrder(ServerRole.API, ServerRole.WORKER);
+  }
+
+  @Test
+  void shouldReadSecretsFromFilesAndGiveThemToAddressesWithoutAny() throws IOException {
+    Path secret = Files.writeString(folder.resolve("secret"), "p@ss word\n");
+
+    Config config =
+        new ConfigSources()
+            .environment(
+                Map.of(
+                    "KODAMA_COMPOSITION", "cluster",
+                    "KODAMA_DB_URL", "jdbc:postgresql://db/kodama",
+                    "KODAMA_DB_PASSWORD_FILE", secret.toString(),
+                    "KODAMA_REDIS_URL", "redis://cache:6379",
+                    "KODAMA_REDIS_PASSWORD_FILE", secret.toString(),
+                    "KODAMA_RABBIT_URLS", "amqp://one,amqp://own:key@two",
+                    "KODAMA_RABBIT_USER", "chat",
+                    "KODAMA_RABBIT_PASSWORD_FILE", secret.toString()))
+            .load();
+
+    assertThat(config.db().orElseThrow().password()).isEqualTo("p@ss word");
+    assertThat(config.redisUrl()).isEqualTo("redis://kodama:p%40ss%20word@cache:6379");
+    assertThat(config.rabbitUrls())
+        .containsExactly("amqp://chat:p%40ss%20word@one", "amqp://own:key@two");
+  }
+
+  @Test
+  void shouldNameAFileWithoutTheSecretThatItShouldHold() {
+    Map<String, String> environment = Map.of("KODAMA_API_KEY_FILE", "/no/such/file");
+
+    assertThatThrownBy(() -> new ConfigSources().environment(environment).load())
+        .hasMessage("KODAMA_API_KEY_FILE: there is no file /no/such/file");
+  }
+
+  @Test
+  void shouldNameKeyValueSourceAndBoundsOfEachWrongSetting() {
+    ConfigSources sources =
+        new ConfigSources()
+            .environment(Map.of("KODAMA_HTTP_PORT", "99999"))
+            .flags(Map.of("gateway.drain", "soon"));
+
+    assertThatThrownBy(sources::load)
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContaining(
+            "http.port: '99999' is not allowed (KODAMA_HTTP_PORT); allowed: 0 to 65535")
+        .hasMessageContaining("gateway.drain: 'soon' is not allowed (--gateway.drain)");
+  }
+
+  @Test
+  void shouldRefuseUnknownKeysAndSuggestTheNearest() throws IOException {
+    Path file = yaml("port: 8080\n");
+
+    assertThatThrownBy(() -> new ConfigSources().file(file).load())
+        .hasMessageContaining("port: there is no such setting")
+        .hasMessageContaining("did you mean http.port or mail.port?");
+  }
+
+  @Test
+  void shouldTakeAddressesForRegisteringOnlyWhereLettersProveThem() {
+    Map<String, String> domains = Map.of("team.email-domains", "@Example.com, example.org");
+
+    assertThatThrownBy(() -> new ConfigSources().flags(domains).load())
+        .hasMessageContaining("team.email-domains: needs mail.host");
+    assertThat(new ConfigSources().flags(domains).loadTeam().emailDomains().orElseThrow())
+        .containsExactly("example.com", "example.org");
+    assertThatThrownBy(
+            () -> new ConfigSources().flags(Map.of("team.email-domains", "example")).loadTeam())
+        .hasMessageContaining("team.email-domains");
+  }
+
+  @Test
+  void shouldWarnOfUnknownVariablesOnly() {
+    ConfigSources sources =
+        new ConfigSources().environment(Map.of("KODAMA_TYPO", "1", "HOME", "/root"));
+
+    assertThat(sources.warnings()).singleElement().asString().contains("KODAMA_TYPO");
+    assertThat(sources.load().http().port()).isEqualTo(8080);
+  }
+
+  @Test
+  void shouldPreferASecretToTheFileForItAndSaySo() throws IOException {
+    Path secret = Files.writeString(folder.resolve("secret"), "in-the-file");
+    ConfigSources sources =
+        new ConfigSources()
+            .environment(
+                Map.of("KODAMA_API_KEY", "itself\r\n", "KODAMA_API_KEY_FILE", secret.toString()));
+
+    assertThat(sources.load().auth().apiKey()).contains("itself");
+    assertThat(sources.warnings())
+        .containsExactly("KODAMA_API_KEY_FILE is not used, because KODAMA_API_KEY is set too");
+  }
+
+  @Test
+  void shouldReadASecretAsWindowsSavesIt() throws IOException {
+    Path secret = folder.resolve("secret");
+    Files.write(secret, "\uFEFFsesame\r\n".getBytes(StandardCharsets.UTF_16LE));
+
+    Config config =
+        new ConfigSources().environment(Map.of("KODAMA_API_KEY_FILE", secret.toString())).load();
+
+    assertThat(config.auth().apiKey()).contains("sesame");
+  }
+
+  @Test
+  void shouldWarnOfServicesThatAnEmbeddedServerDoesNotUse() {
+    ConfigSources sources = new ConfigSources().flags(Map.of("db.url", "jdbc:postgresql://h/d"));
+    sources.load();
+
+    assertThat(sources.warnings())
+        .singleElement()
+        .asString()
+        .startsWith("db.url is not used (--db.url): this server keeps everything in a database");
+  }
+
+  @Test
+  void shouldUnderstandTheHomeFolder() {
+    Path home = Path.of(System.getProperty("user.home"));
+
+    assertThat(new ConfigSources().flags(Map.of("data.dir", "~/kodama")).load().dataDir())
+        .isEqualTo(home.resolve("kodama"));
+    assertThatThrownBy(() -> new ConfigSources().flags(Map.of("data.dir", "~bob/x")).load())
+        .hasMessageEndingWith("write the whole path, which begins with /");
+  }
+
+  @Test
+  void shouldNameWhatIsMissingOfACertificateAndItsKeyAmongOtherProblems() {
+    Map<String, String> flags = Map.of("http.tls-key", "key.pem", "roles", "", "http.port", "x");
+
+    assertThatThrownBy(() -> new ConfigSources().flags(flags).load())
+        .hasMessageContaining("http.tls-certificate: it is missing")
+        .hasMessageContaining("roles: at least one")
+        .hasMessageContaining("http.port: 'x'");
+  }
+
+  @Test
+  void shouldSayNothingOfWhatOnlyFollowsFromAWrongValue() {
+    Map<String, String> flags = Map.of("composition", "clutser", "roles", "api");
+
+    assertThatThrownBy(() -> new ConfigSources().flags(flags).load())
+        .hasMessage(
+            "composition: 'clutser' is not allowed (--composition); allowed: embedded or cluster");
+  }
+
+  @Test
+  void shouldAskAClusterForItsThreeServices() {
+    assertThatThrownBy(() -> new ConfigSources().flags(Map.of("composition", "cluster")).load())
+        .hasMessageContaining("db.url")
+        .hasMessageContaining("redis.url")
+        .hasMessageContaining("rabbit.urls");
+  }
+
+  @Test
+  void shouldKnowAsManyProvidersAsAreNamed() throws IOException {
+    Path file =
+        yaml(
+            """
+            openid:
+              company:
+                issuer: https://login.example.com/realms/staff
+                client-id: kodama
+                rooms: [sales=7, sales=8, /staff/a=b=9]
+              google: {issuer: https://accounts.google.com, domains: Example.com}
+            """);
+    Map<String, String> environment =
+        Map.of(
+            "KODAMA_OPENID_COMPANY_CLIENT_SECRET", "hidden", "KODAMA_OPENID_GOOGLE_CLIENT_ID", "x");
+
+    Config config = new ConfigSources().file(file).environment(environment).load();
+
+    ProviderConfig company = config.providers().getFirst();
+    assertThat(company.name()).isEqualTo("company");
+    assertThat(company.clientSecret()).isEqualTo("hidden");
+    assertThat(company.toString()).doesNotContain("hidden");
+    assertThat(company.rooms())
+        .isEqualTo(Map.of("sales", List.of(7L, 8L), "/staff/a=b", List.of(9L)));
+    assertThat(config.providers().getLast().domains()).containsExactly("example.com");
+    assertThatThrownBy(() -> new ConfigSources().file(file).load())
+        .hasMessageContaining("openid.google.client-id: it is missing");
+    Map<String, String> mistyped = Map.of("openid.company.isuer", "x");
+    assertThatThrownBy(() -> new ConfigSources().file(file).flags(mistyped).load())
+        .hasMessageContaining("openid.company.issuer?");
+  }
+
+  @Test
+  void shouldNeverShowSecrets() {
+    Config config =
+        new ConfigSources()
+            .flags(
+                Map.of(
+                    "api-key",
+                    "kdm_hidden",
+                    "db.password",
+                    "hidden",
+                    "db.url",
+                    "jdbc:postgresql://h/d"))
+            .load();
+
+    assertThat(config.toString() + config.auth() + config.db()).doesNotContain("hidden");
+  }
+
+  private Path yaml(String text) throws IOException {
+    return Files.writeString(folder.resolve("kodama.yaml"), text);
+  }
+}

@@ -1,0 +1,218 @@
+package io.kodama.platform.db;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.RemoteNumbers;
+import io.kodama.core.store.postgres.TestPostgres;
+import io.kodama.local.PgBouncerServer;
+import io.kodama.platform.config.ConfigException;
+import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.telemetry.Metrics;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
+import java.net.URI;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The database behind a real PgBouncer. */
+@Tag("system")
+@Requires(Program.PGBOUNCER)
+class PgBouncerIT {
+
+  private static final String SETTINGS =
+      """
+      SELECT concat_ws(' ', current_setting('synchronous_commit'), current_setting('statement_timeout'),
+        current_setting('idle_in_transaction_session_timeout'), current_setting('TimeZone'),
+        current_setting('random_page_cost'), current_setting('plan_cache_mode'), current_setting('jit'))
+      """;
+  private static final String EXPECTED = "on 1min 5s UTC 1.1 force_generic_plan off";
+
+  private final DbConfig direct = TestPostgres.emptyDatabase();
+  private final int postgresPort = URI.create(direct.url().substring("jdbc:".length())).getPort();
+  private final PgBouncerServer pooler;
+  private final DbConfig pooled;
+
+  PgBouncerIT(@TempDir Path folder) {
+    pooler = new PgBouncerServer(folder, postgresPort, direct.user(), direct.password());
+    String url = direct.url().replace(":" + postgresPort, ":" + pooler.port());
+    pooled = new DbConfig(url, direct.user(), direct.password(), 4, direct.timeout());
+  }
+
+  @AfterEach
+  void stop() {
+    pooler.kill();
+  }
+
+  private void start(String settings) {
+    pooler.configure(settings);
+    pooler.start();
+  }
+
+  @Test
+  void shouldMigrateConcurrentlyAndWriteWithDefaultSettings() {
+    start("");
+    try (PostgresDatabase one = new PostgresDatabase(pooled);
+        PostgresDatabase other = new PostgresDatabase(pooled)) {
+      List.of(one, other).parallelStream().forEach(PostgresDatabase::migrate);
+
+      // Often enough for the driver to use named prepared statements.
+      for (int i = 0; i < 10; i++) {
+        assertThat(one.installationFact("key", "first")).isEqualTo("first");
+        assertThat(other.installationFact("key", "second")).isEqualTo("first");
+      }
+      await().until(one::isReady);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "ignore_startup_parameters = options", "server_round_robin = 1"})
+  void shouldOverrideUnsafeDatabaseDefaults(String settings) throws SQLException {
+    try (Connection admin = connect(direct);
+        Statement statement = admin.createStatement()) {
+      statement.execute("ALTER DATABASE " + admin.getCatalog() + " SET synchronous_commit = off");
+    }
+    start(settings);
+    for (DbConfig config : List.of(direct, pooled)) {
+      try (PostgresDatabase database = new PostgresDatabase(config)) {
+        assertThatThrownBy(() -> ask(database, "SELECT 1 / 0")).hasMessageContaining("by zero");
+
+        assertThat(ask(database, SETTINGS)).isEqualTo(EXPECTED);
+      }
+    }
+  }
+
+  @Test
+  void shouldReleaseTheLocksOfAPausedProcess() {
+    start("");
+    String lock = "SELECT pg_advisory_xact_lock(1)";
+    try (PostgresDatabase paused = new PostgresDatabase(pooled);
+        PostgresDatabase other = new PostgresDatabase(pooled)) {
+      PostgresDatabase.Work<String> idleWithLock =
+          connection -> {
+            ask(connection, lock);
+            return ask(other, lock); // returns once PostgreSQL has ended the idle session
+          };
+
+      assertThatThrownBy(() -> paused.transact("paused", idleWithLock))
+          .isInstanceOf(StoreUnavailableException.class)
+          .hasMessageStartingWith("paused: ");
+      assertThat(ask(paused, SETTINGS)).isEqualTo(EXPECTED);
+    }
+  }
+
+  /** {@link RemoteNumbers} begins an epoch per connection, and needs one per session. */
+  @Test
+  void shouldLoseAConnectionTogetherWithItsSession() throws SQLException {
+    start("");
+    try (Connection client = connect(pooled);
+        Connection admin = connect(direct)) {
+      ask(
+          admin,
+          "SELECT pg_terminate_backend(" + ask(client, "SELECT pg_backend_pid()") + ", 60000)");
+
+      assertThat(client.isValid(10)).isFalse();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "pool_mode = transaction",
+        "pool_mode = transaction\ndefault_pool_size = 1",
+        "pool_mode = transaction\nserver_round_robin = 1",
+        "pool_mode = transaction\nserver_reset_query_always = 1",
+        "pool_mode = statement"
+      })
+  void shouldRefuseAPoolerThatSharesSessionsBeforeMigrating(String settings) throws SQLException {
+    start(settings);
+    try (PostgresDatabase database = new PostgresDatabase(pooled);
+        Connection admin = connect(direct)) {
+      assertThatThrownBy(database::migrate)
+          .isInstanceOf(ConfigException.class)
+          .hasMessageStartingWith("db.url: ")
+          .hasMessageContaining("pool_mode = session");
+
+      assertThat(database.isReady()).isFalse();
+      assertThat(ask(admin, "SELECT to_regclass('flyway_schema_history') IS NULL")).isEqualTo("t");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void shouldDetectAPoolerThatRotatesBetweenSessions(int sessions) throws SQLException {
+    start("pool_mode = transaction\nserver_round_robin = 1");
+    try (Connection a = connect(pooled);
+        Connection b = connect(pooled);
+        Connection c = connect(pooled)) {
+      List<Connection> clients = List.of(a, b, c).subList(0, sessions);
+      for (Connection client : clients) {
+        client.setAutoCommit(false);
+        ask(client, "SELECT 1");
+      }
+      for (Connection client : clients) {
+        client.commit();
+      }
+    }
+
+    assertThat(SessionPooling.keepsSessions(() -> connect(pooled))).isFalse();
+  }
+
+  @Test
+  void shouldRefuseAStandbyBehindSuchAPooler() {
+    start("pool_mode = transaction");
+    try (PostgresDatabase database = new PostgresDatabase(direct)) {
+      assertThatThrownBy(() -> database.readFrom(pooled, new Metrics()))
+          .isInstanceOf(ConfigException.class)
+          .hasMessageStartingWith("db.read-url: ");
+    }
+  }
+
+  @Test
+  void shouldStopUsingAPoolerWhileItIsReconfiguredToShareSessions() {
+    start("");
+    DbConfig impatient =
+        new DbConfig(pooled.url(), pooled.user(), pooled.password(), 2, Duration.ofSeconds(1));
+    try (PostgresDatabase database = new PostgresDatabase(impatient)) {
+      await().until(database::isReady);
+
+      pooler.configure("pool_mode = transaction\nserver_reset_query_always = 1");
+      await().until(() -> !database.isReady());
+      assertThatThrownBy(() -> ask(database, "SELECT 1"))
+          .isInstanceOf(StoreUnavailableException.class);
+
+      pooler.configure("pool_mode = session");
+      await().until(database::isReady);
+    }
+  }
+
+  private static Connection connect(DbConfig config) throws SQLException {
+    return DriverManager.getConnection(config.url(), config.user(), config.password());
+  }
+
+  private static String ask(PostgresDatabase database, String sql) {
+    return database.transact("test", connection -> ask(connection, sql));
+  }
+
+  private static String ask(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(sql)) {
+      row.next();
+      return row.getString(1);
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package io.kodama.platform.db;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class SqlTest {
+
+  @Test
+  void shouldCountEachPlaceOfAParameterAndLeaveTypesAlone() {
+    Sql sql = Sql.parse("SELECT :b::bigint FROM t WHERE a = :a AND b > :b AND c = '0/0'::pg_lsn");
+
+    assertThat(sql.text())
+        .isEqualTo("SELECT ?::bigint FROM t WHERE a = ? AND b > ? AND c = '0/0'::pg_lsn");
+    assertThat(sql.places()).isEqualTo(Map.of("a", List.of(2), "b", List.of(1, 3)));
+  }
+
+  @Test
+  void shouldCountOnInStatementsThatAreSentTogether() {
+    Sql both = Sql.together(Sql.parse("DELETE FROM t WHERE a = :a"), Sql.parse("SELECT :b, :a"));
+
+    assertThat(both.text()).isEqualTo("DELETE FROM t WHERE a = ?;\nSELECT ?, ?");
+    assertThat(both.places()).isEqualTo(Map.of("a", List.of(1, 3), "b", List.of(2)));
+  }
+
+  @Test
+  void shouldNameAStatementThatIsMissing() {
+    assertThatThrownBy(() -> Sql.of("rooms", "no_such_statement"))
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContaining("no_such_statement")
+        .hasMessageContaining("sql/rooms.sql");
+  }
+}

@@ -1,0 +1,193 @@
+package io.kodama.platform.db;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.kodama.core.store.MessagePage;
+import io.kodama.core.store.PageRange;
+import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.postgres.StoreFixture;
+import io.kodama.local.Part;
+import io.kodama.local.PostgresServer;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.telemetry.Metrics;
+import io.kodama.testing.Program;
+import io.kodama.testing.Requires;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** Nobody who reads notices that a standby lags, goes or comes. */
+@Tag("system")
+@Requires(Program.POSTGRESQL)
+class StandbyIT {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final List<PostgresServer> STANDBYS =
+      TestStandbys.servers().members().subList(1, 3);
+
+  private final Metrics metrics = new Metrics();
+  private StoreFixture store;
+  private UserId ann;
+  private RoomId room;
+  private List<Message> told;
+
+  @BeforeEach
+  void tellSomething() {
+    store = new StoreFixture(TestStandbys.database(metrics));
+    ann = store.user();
+    room = store.group(List.of(ann));
+    told = IntStream.range(0, 10).mapToObj(i -> store.send(room, ann, "m" + i)).toList();
+    awaitReplay();
+    awaitAnswers();
+  }
+
+  @AfterEach
+  void close() {
+    STANDBYS.forEach(Part::start);
+    replay("resume");
+    store.close();
+  }
+
+  private static void replay(String what) {
+    STANDBYS.forEach(standby -> standby.sql("SELECT pg_wal_replay_" + what + "()", TIMEOUT));
+  }
+
+  private MessagePage page(long after, int limit) {
+    return store.messages.page(
+        room, new PageRange.After(after), limit, new RoomHead(told.size(), 0));
+  }
+
+  /** Waits until every standby has replayed what the primary has written so far. */
+  private static void awaitReplay() {
+    String position =
+        TestStandbys.servers().primary().sql("SELECT pg_current_wal_flush_lsn()", TIMEOUT).strip();
+    String query = "SELECT pg_last_wal_replay_lsn() >= '" + position + "'";
+    STANDBYS.forEach(
+        standby -> await().until(() -> standby.sql(query, TIMEOUT).strip().equals("t")));
+  }
+
+  private void awaitAnswers() {
+    await()
+        .until(
+            () -> {
+              double before = count("answered");
+              page(0, 1);
+              return count("answered") > before;
+            });
+  }
+
+  private double count(String outcome) {
+    String name = "kodama_standby_reads_total{outcome=\"" + outcome + "\"} ";
+    return number(name);
+  }
+
+  private double number(String name) {
+    return metrics
+        .scrape()
+        .lines()
+        .filter(line -> line.startsWith(name))
+        .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void shouldReadOldMessagesFromAStandbyThatLagsAndNewOnesFromThePrimary() {
+    replay("pause");
+    Message newest = store.send(room, ann, "newest");
+    double answered = count("answered");
+    double behind = count("behind");
+
+    assertThat(page(0, 5)).isEqualTo(new MessagePage(told.subList(0, 5), true, 0));
+    assertThat(count("answered")).isEqualTo(answered + 1);
+    assertThat(count("behind")).isEqualTo(behind);
+
+    MessagePage last =
+        store.messages.page(room, new PageRange.After(9), 5, new RoomHead(newest.seq(), 0));
+    assertThat(last).isEqualTo(new MessagePage(List.of(told.getLast(), newest), false, 0));
+    assertThat(count("behind")).isEqualTo(behind + 1);
+    MessagePage end =
+        store.messages.page(room, new PageRange.Newest(), 1, new RoomHead(newest.seq(), 0));
+    assertThat(end).isEqualTo(new MessagePage(List.of(newest), true, 0));
+    assertThat(count("behind")).isEqualTo(behind + 2);
+  }
+
+  @Test
+  void shouldListWhatWasDoneAMomentAgoThoughTheStandbyLags() {
+    assertThat(store.rooms.roomsOf(ann, null, 10).items()).hasSize(1);
+
+    replay("pause");
+    RoomId another = store.group(List.of(ann));
+    store.rooms.removeMember(room, ann, StoreFixture.NOW);
+
+    assertThat(store.rooms.roomsOf(ann, null, 10).items())
+        .extracting(summary -> summary.room().roomId())
+        .containsExactly(another);
+    await().until(() -> number("kodama_standby_lag_seconds ") > 0.5);
+
+    replay("resume");
+    await().until(() -> number("kodama_standby_lag_seconds ") == 0);
+  }
+
+  @Test
+  void shouldAnswerWhileNoStandbyDoes() {
+    STANDBYS.forEach(Part::kill);
+
+    assertThat(page(0, 20).messages()).isEqualTo(told);
+    assertThat(store.rooms.roomsOf(ann, null, 10).items()).hasSize(1);
+    assertThat(count("away")).isGreaterThan(0);
+
+    STANDBYS.forEach(Part::start);
+    awaitAnswers();
+  }
+
+  @Test
+  void shouldWaitForAStandbyThatStandsStillOnceOnly() {
+    Logger logger = (Logger) LoggerFactory.getLogger(Standby.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    logger.addAppender(log);
+    STANDBYS.forEach(Part::pause);
+    try {
+      for (int i = 0; i <= 100; i++) {
+        assertThat(page(0, 20).messages()).isEqualTo(told);
+      }
+    } finally {
+      STANDBYS.forEach(Part::resume);
+      logger.detachAppender(log);
+    }
+
+    // Each read that times out on the standby logs one warning.
+    assertThat(log.list)
+        .filteredOn(event -> event.getLevel().equals(Level.WARN))
+        .hasSizeLessThan(2);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldReadQuicklyAfterAStandbyHasTimedOut() {
+    STANDBYS.forEach(Part::pause);
+    try {
+      assertThat(page(0, 20).messages()).isEqualTo(told);
+      long begin = System.nanoTime();
+      for (int i = 0; i < 100; i++) {
+        assertThat(page(0, 20).messages()).isEqualTo(told);
+      }
+      assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(3));
+    } finally {
+      STANDBYS.forEach(Part::resume);
+    }
+  }
+}

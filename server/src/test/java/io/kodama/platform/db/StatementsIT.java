@@ -1,0 +1,68 @@
+package io.kodama.platform.db;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.TestPostgres;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The files of statements, held to the schema and to the code that names them. */
+class StatementsIT {
+
+  private static final Path FILES = Path.of("src", "main", "resources", "sql");
+  private static final Path CODE =
+      Path.of("src", "main", "java", "io", "kodama", "store", "postgres");
+
+  private static List<String> files() throws IOException {
+    try (Stream<Path> files = Files.list(FILES)) {
+      return files.map(file -> file.getFileName().toString().replace(".sql", "")).sorted().toList();
+    }
+  }
+
+  @Test
+  void shouldFitTheSchema() throws IOException {
+    List<String> wrong = new ArrayList<>();
+    try (PostgresDatabase database = TestPostgres.migrated()) {
+      for (String file : files()) {
+        Sql.all(file)
+            .forEach(
+                (name, text) -> {
+                  try {
+                    database.autocommit(
+                        "prepare " + name,
+                        connection -> {
+                          // The driver has the server parse a statement to tell its parameters.
+                          try (var statement =
+                              connection.prepareStatement(Sql.parse(text).text())) {
+                            return statement.getParameterMetaData().getParameterCount();
+                          }
+                        });
+                  } catch (RuntimeException e) {
+                    wrong.add(file + "." + name + ": " + e.getMessage());
+                  }
+                });
+      }
+    }
+    assertThat(wrong).isEmpty();
+  }
+
+  @Test
+  void shouldAllBeUsed() throws IOException {
+    StringBuilder code = new StringBuilder();
+    try (Stream<Path> sources = Files.list(CODE)) {
+      for (Path source : sources.toList()) {
+        code.append(Files.readString(source).replaceAll("\\s+", ""));
+      }
+    }
+    for (String file : files()) {
+      assertThat(Sql.all(file).keySet())
+          .allMatch(name -> code.indexOf("(\"" + file + "\",\"" + name + "\")") >= 0);
+    }
+  }
+}

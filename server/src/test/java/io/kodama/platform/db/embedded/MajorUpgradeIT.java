@@ -1,0 +1,90 @@
+package io.kodama.platform.db.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kodama.platform.runtime.FileTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+
+@EnabledIf("io.kodama.platform.db.embedded.OlderPostgres#isThere")
+@Tag("system")
+class MajorUpgradeIT {
+
+  @TempDir private Path folder;
+
+  /** One start of a server's database, for a process that can be killed. */
+  static final class Start {
+
+    public static void main(String[] arguments) throws IOException {
+      EmbeddedPostgres.start(Path.of(arguments[0])).close();
+    }
+  }
+
+  @Test
+  void shouldTakeAllDataAlongHoweverOftenItIsKilled() throws Exception {
+    OlderPostgres.fill(folder, 30_000);
+    Random random = new Random(17);
+    int killed = 0;
+    for (int life = 0; life < 4; life++) {
+      Process start = start();
+      if (!start.waitFor(300 + random.nextInt(2_500), TimeUnit.MILLISECONDS)) {
+        start.destroyForcibly().waitFor();
+        killed++;
+      }
+    }
+    assertThat(killed).isPositive();
+
+    List<String> taken;
+    try (EmbeddedPostgres postgres = EmbeddedPostgres.start(folder)) {
+      taken = content(postgres);
+    }
+
+    assertThat(Files.readString(folder.resolve("postgres/data/PG_VERSION"))).startsWith("18");
+    assertThat(folder.resolve("postgres/next")).doesNotExist();
+    Path old = folder.resolve("postgres/old-17/data");
+    assertThat(old.resolve("PG_VERSION")).hasContent("17");
+    assertThat(taken)
+        .anyMatch(table -> table.startsWith("messages 30000 "))
+        .contains("codes_code_id_seq 3");
+    assertThat(taken).isEqualTo(OlderPostgres.contentOf(old));
+  }
+
+  private Process start() throws IOException {
+    return new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            System.getProperty("java.class.path"),
+            Start.class.getName(),
+            folder.toString())
+        .redirectErrorStream(true)
+        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+        .start();
+  }
+
+  private static List<String> content(EmbeddedPostgres postgres) throws Exception {
+    return OlderPostgres.content(postgres.jdbcUrl(), postgres.user(), postgres.password());
+  }
+
+  @Test
+  void shouldSayWhatIsMissingAndLeaveTheDataAsItIs() throws Exception {
+    OlderPostgres.fill(folder, 100);
+    PostgresFolder postgres = PostgresFolder.in(folder);
+    FileTree.delete(PostgresBinaries.find(postgres.path(), "17").orElseThrow().resolveSibling(""));
+
+    assertThatThrownBy(() -> EmbeddedPostgres.start(folder))
+        .isInstanceOf(UnusableFolderException.class)
+        .hasMessageContaining("PostgreSQL 17, whose programs are missing");
+
+    assertThat(postgres.data().resolve("PG_VERSION")).hasContent("17");
+  }
+}

@@ -1,0 +1,52 @@
+package io.kodama.platform.db.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.kodama.platform.runtime.FileOwner;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Root only: for everybody else there is nothing to do. */
+@Tag("system")
+class UnprivilegedIT {
+
+  @TempDir private Path folder;
+
+  /** What most containers are: root, in a folder of its own, without namespaces to be had. */
+  @Test
+  void shouldRunForRootWithoutNamespaces() throws Exception {
+    assumeTrue("root".equals(System.getProperty("user.name")));
+    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+
+    try (EmbeddedPostgres postgres = EmbeddedPostgres.start(folder, Unprivileged.WAYS.getLast());
+        Connection connection =
+            DriverManager.getConnection(postgres.jdbcUrl(), postgres.user(), postgres.password())) {
+      assertThat(connection.isValid(5)).isTrue();
+    }
+  }
+
+  /** A forgotten sudo: the server's own user comes next, and must be able to read everything. */
+  @Test
+  void shouldLeaveNothingOfRootsInTheFolderOfAnother() throws Exception {
+    assumeTrue("root".equals(System.getProperty("user.name")));
+    FileOwner somebody = new FileOwner(65534, 65534);
+    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+    somebody.take(folder);
+
+    EmbeddedPostgres.start(folder).close();
+
+    try (Stream<Path> walk = Files.walk(folder)) {
+      for (Path path : walk.toList()) {
+        assertThat(FileOwner.of(path)).as(path.toString()).isEqualTo(somebody);
+      }
+    }
+  }
+}

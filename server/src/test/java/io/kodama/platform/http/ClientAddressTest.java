@@ -1,0 +1,59 @@
+package io.kodama.platform.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class ClientAddressTest {
+
+  private final ClientAddress addresses =
+      new ClientAddress(Set.of("10.0.0.1", "10.0.0.2")::contains);
+
+  @Test
+  void shouldBelieveNobodyButTrustedProxies() {
+    assertThat(addresses.of("192.0.2.1", List.of("198.51.100.7"), "198.51.100.8"))
+        .isEqualTo("192.0.2.1");
+    assertThat(addresses.of("10.0.0.1", List.of("198.51.100.7"), null)).isEqualTo("198.51.100.7");
+  }
+
+  @Test
+  void shouldReadFromTheEndPastTrustedProxies() {
+    assertThat(addresses.of("10.0.0.1", List.of("203.0.113.66, 198.51.100.7, 10.0.0.2"), null))
+        .isEqualTo("198.51.100.7");
+    assertThat(addresses.of("10.0.0.1", List.of("10.0.0.2, ,"), "198.51.100.8"))
+        .isEqualTo("198.51.100.8");
+    assertThat(addresses.of("10.0.0.1", List.of(), null)).isEqualTo("10.0.0.1");
+  }
+
+  @Test
+  void shouldNotBelieveALineThatTheClientPutBeforeTheProxysOwn() {
+    assertThat(addresses.of("10.0.0.1", List.of("203.0.113.66", "198.51.100.7"), null))
+        .isEqualTo("198.51.100.7");
+  }
+
+  @Test
+  void shouldBoundWhatItTakesForAnAddress() {
+    assertThat(addresses.of("10.0.0.1", List.of("x".repeat(1000)), null)).hasSize(64);
+  }
+
+  @Test
+  void shouldTakeWhatOnePartyHoldsForOneNetwork() {
+    assertThat(ClientAddress.network("192.0.2.1")).isEqualTo("192.0.2.1");
+    assertThat(ClientAddress.network("2001:db8:1:2::1"))
+        .isEqualTo(ClientAddress.network("2001:0DB8:1:2:ffff:ffff:ffff:ffff"))
+        .isNotEqualTo(ClientAddress.network("2001:db8:1:3::1"));
+    assertThat(ClientAddress.network("::ffff:192.0.2.1")).isEqualTo("192.0.2.1");
+    assertThat(ClientAddress.network("no:address")).isEqualTo("no:address");
+  }
+
+  @Test
+  void shouldKnowWhatOnePartyCanEasilyHave() {
+    assertThat(ClientAddress.site("192.0.2.77")).isEqualTo("192.0.2.0/24");
+    assertThat(ClientAddress.site("2001:db8:1:2::1"))
+        .isEqualTo(ClientAddress.site("2001:db8:1:ffff::1"))
+        .isNotEqualTo(ClientAddress.site("2001:db8:2:2::1"));
+    assertThat(ClientAddress.site("unknown")).isEqualTo("unknown");
+  }
+}

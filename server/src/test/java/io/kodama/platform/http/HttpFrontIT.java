@@ -1,0 +1,179 @@
+package io.kodama.platform.http;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kodama.LogLines;
+import io.kodama.platform.config.HttpConfig;
+import io.kodama.platform.config.Network;
+import io.kodama.platform.config.Origins;
+import io.kodama.platform.config.Rate;
+import io.kodama.platform.ratelimit.memory.MemoryRateLimiter;
+import io.kodama.platform.telemetry.Metrics;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The port by itself, with steps that only say that they were reached. */
+class HttpFrontIT {
+
+  private static final HttpConfig CONFIG =
+      new HttpConfig(
+          "127.0.0.1",
+          0,
+          Optional.empty(),
+          Optional.empty(),
+          List.of(Network.parse("127.0.0.2")),
+          List.of(Network.parse("127.0.0.0/8"), Network.parse("10.0.0.0/8")),
+          new Origins(List.of()),
+          Optional.empty(),
+          "/chat",
+          10,
+          Rate.perDay(1, 3),
+          Duration.ofMinutes(10));
+  private static final Handler<HttpServerRequest> GATEWAY = request -> request.response().end("ws");
+  private static final Handler<HttpServerRequest> API = request -> request.response().end("api");
+
+  private final Vertx vertx = Vertx.vertx();
+  private final Metrics metrics = new Metrics();
+  private final HttpClient client = HttpClient.newHttpClient();
+  private final CountDownLatch stopDelay = new CountDownLatch(1);
+  private final HttpFront front =
+      new HttpFront(
+          vertx,
+          CONFIG,
+          null,
+          new Readiness(),
+          metrics,
+          new HttpFront.Handlers(GATEWAY, API),
+          new MemoryRateLimiter(System::nanoTime),
+          stopDelay::await);
+
+  @AfterEach
+  void close() {
+    stopDelay.countDown();
+    client.close();
+    vertx.close().toCompletionStage().toCompletableFuture().join();
+    metrics.close();
+  }
+
+  private HttpResponse<String> post(String path) throws IOException, InterruptedException {
+    URI uri = URI.create("http://127.0.0.1:" + front.port() + path);
+    HttpRequest request = HttpRequest.newBuilder(uri).POST(BodyPublishers.ofString("x")).build();
+    return client.send(request, BodyHandlers.ofString());
+  }
+
+  /** Asks from an address of this machine, as a proxy at it would. */
+  private String ask(String from, String path, String... headers) throws IOException {
+    try (Socket socket = new Socket()) {
+      socket.bind(new InetSocketAddress(from, 0));
+      socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), front.port()));
+      String request =
+          "GET %s HTTP/1.1\r\nHost: x\r\nConnection: close\r\n%s\r\n"
+              .formatted(path, Stream.of(headers).map(line -> line + "\r\n").collect(joining()));
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+      String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      return answer.substring("HTTP/1.1 ".length(), "HTTP/1.1 200".length());
+    }
+  }
+
+  @Test
+  void shouldShowMetricsToWhoIsNearAndToNobodyWhoseAddressIsNotKnown() throws Exception {
+    front.start();
+    String proxy = "127.0.0.2";
+
+    assertThat(ask("127.0.0.1", "/metrics")).isEqualTo("200");
+    assertThat(ask("127.0.0.1", "/metrics", "X-Forwarded-For: 10.0.0.7")).isEqualTo("403");
+    assertThat(ask("127.0.0.1", "/metrics", "X-Real-IP: 10.0.0.7")).isEqualTo("403");
+    assertThat(ask("127.0.0.1", "/metrics", "Forwarded: for=10.0.0.7")).isEqualTo("403");
+
+    assertThat(ask(proxy, "/metrics")).isEqualTo("200");
+    assertThat(ask(proxy, "/metrics", "X-Forwarded-For: 10.0.0.7")).isEqualTo("200");
+    assertThat(ask(proxy, "/metrics", "X-Forwarded-For: 192.0.2.7")).isEqualTo("403");
+    assertThat(ask(proxy, "/metrics", "X-Forwarded-For: 10.0.0.7, 192.0.2.7")).isEqualTo("403");
+    assertThat(ask(proxy, "/metrics", "Forwarded: for=192.0.2.7")).isEqualTo("403");
+  }
+
+  @Test
+  void shouldTellTheLogOnceOfAProxyThatIsNotSetUp() throws Exception {
+    front.start();
+    try (LogLines log = new LogLines()) {
+      for (int i = 0; i < 3; i++) {
+        ask("127.0.0.3", "/api", "X-Forwarded-For: 192.0.2.7");
+        ask("127.0.0.3", "/ws", "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==");
+        ask("127.0.0.2", "/api", "X-Forwarded-For: 192.0.2.7");
+      }
+
+      assertThat(log.all())
+          .filteredOn(line -> line.contains("127.0.0."))
+          .satisfiesExactly(
+              line -> assertThat(line).contains("from 127.0.0.3 ", "http.trusted-proxies"),
+              line -> assertThat(line).contains("from 127.0.0.3 ", "Upgrade"));
+    }
+  }
+
+  @Test
+  void shouldHoldBackAnAddressThatAsksForTooManySocketsAndNothingElseOfIt() throws Exception {
+    front.start();
+    for (int i = 0; i < 3; i++) {
+      assertThat(post("/ws").body()).isEqualTo("ws");
+    }
+
+    HttpResponse<String> refused = post("/ws");
+
+    assertThat(refused.statusCode()).isEqualTo(429);
+    assertThat(refused.headers().firstValue("Retry-After")).isPresent();
+    assertThat(post("/api").body()).isEqualTo("api");
+  }
+
+  /**
+   * Otherwise it would be closed at a moment when the next request may be on its way, of which a
+   * proxy could not know whether it was done.
+   */
+  @Test
+  void shouldGoOnForAMomentAndEndConnectionsWithTheirAnswersWhenItStops() throws Exception {
+    front.start();
+    assertThat(post("/api").headers().firstValue("Connection")).isEmpty();
+    CompletableFuture<Void> stopping =
+        CompletableFuture.runAsync(
+            () -> {
+              try {
+                front.stop();
+              } catch (Exception e) {
+                throw new IllegalStateException(e);
+              }
+            });
+    HttpResponse<String> answer;
+    do {
+      answer = post("/api");
+      assertThat(answer.body()).isEqualTo("api");
+    } while (answer.headers().firstValue("Connection").isEmpty());
+
+    assertThat(answer.headers().firstValue("Connection")).hasValue("close");
+    assertThat(stopping).isNotDone();
+    stopDelay.countDown();
+    stopping.join();
+    assertThatThrownBy(() -> post("/api")).isInstanceOf(ConnectException.class);
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.platform.ids;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.platform.image;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,115 @@
+package io.kodama.platform.mail.smtp;
+
+import io.kodama.LocalhostCertificate;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+
+/**
+ * A mail server that says what a test wants to hear. It knows STARTTLS, for each connection once.
+ */
+final class MailServerStub implements AutoCloseable {
+
+  private final ServerSocket port;
+  private final SSLContext tls;
+  private final Map<String, String> answers;
+
+  /** The commands it was given; those in TLS with {@code *} before them. */
+  final List<String> heard = new CopyOnWriteArrayList<>();
+
+  /** The decoded XOAUTH2 responses, which are accepted only on a line of their own. */
+  final List<String> credentials = new CopyOnWriteArrayList<>();
+
+  /** Every line received, including message headers and bodies. */
+  final List<String> lines = new CopyOnWriteArrayList<>();
+
+  /**
+   * @param answers to commands, by their first word; an empty one is silence
+   */
+  MailServerStub(LocalhostCertificate certificate, Map<String, String> answers) throws Exception {
+    this.tls = certificate.serving();
+    this.answers = answers;
+    port = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+    Thread.ofVirtual().start(this::accept);
+  }
+
+  int port() {
+    return port.getLocalPort();
+  }
+
+  private void accept() {
+    while (true) {
+      try (Socket socket = port.accept()) {
+        talk(socket, "");
+      } catch (IOException e) {
+        if (port.isClosed()) {
+          return;
+        }
+      }
+    }
+  }
+
+  private void talk(Socket socket, String mark) throws IOException {
+    BufferedReader in =
+        new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+    if (mark.isEmpty()) {
+      say(socket, "220 ready");
+    }
+    boolean inLetter = false;
+    for (String line = in.readLine(); line != null; line = in.readLine()) {
+      lines.add(line);
+      if (inLetter) {
+        inLetter = !line.equals(".");
+        if (!inLetter) {
+          say(socket, "250 taken");
+        }
+        continue;
+      }
+      String word = line.split("[ :]", 2)[0];
+      heard.add(mark + word);
+      if (word.equals("STARTTLS")) {
+        say(socket, "220 go on");
+        SSLSocket secure = (SSLSocket) tls.getSocketFactory().createSocket(socket, null, true);
+        talk(secure, "*");
+        return;
+      }
+      if (line.equals("AUTH XOAUTH2")) {
+        say(socket, "334 ");
+        credentials.add(
+            new String(Base64.getDecoder().decode(in.readLine()), StandardCharsets.UTF_8));
+        if (answers.getOrDefault(word, "").startsWith("5")) {
+          say(socket, "334 e30="); // Error details, which the client must acknowledge.
+          in.readLine();
+        }
+      }
+      inLetter = word.equals("DATA");
+      String usual =
+          inLetter ? "354 go on" : word.equals("EHLO") ? "250-stub\r\n250 STARTTLS" : "250 fine";
+      say(socket, answers.getOrDefault(word, usual));
+    }
+  }
+
+  private static void say(Socket socket, String line) throws IOException {
+    if (!line.isEmpty()) {
+      OutputStream out = socket.getOutputStream();
+      out.write((line + "\r\n").getBytes(StandardCharsets.UTF_8));
+      out.flush();
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    port.close();
+  }
+}

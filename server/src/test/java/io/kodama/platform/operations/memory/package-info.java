@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.platform.operations.memory;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,132 @@
+package io.kodama.platform.ratelimit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.type;
+
+import io.kodama.platform.config.Rate;
+import io.kodama.platform.ratelimit.RateLimiter.Decision;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** What every rate limiter keeps. */
+public abstract class RateLimiterContractTest {
+
+  /** So slow that nothing is refilled within a test. */
+  protected static final Rate SLOW = Rate.perDay(5, 5);
+
+  private static final Duration HOUR = Duration.ofHours(1);
+  private static final Rate HOURLY = new Rate(1, HOUR, 2);
+
+  /** Allows for real time that passes during a test. */
+  protected static final Duration TOLERANCE = Duration.ofMinutes(2);
+
+  /** Waits are computed in floating point and rounded up. */
+  private static final Duration ROUNDING = Duration.ofMillis(1);
+
+  /** The same at each call within one test. */
+  protected abstract RateLimiter limiter();
+
+  /** Simulates elapsed time for the bucket of this key. */
+  protected abstract void elapse(String key, Duration time);
+
+  @Test
+  void shouldAllowABurstAndNoMore() {
+    assertThat(take("a", SLOW, 1)).isEqualTo(allowed());
+    assertThat(take("a", SLOW, 4)).isEqualTo(allowed());
+    assertThat(take("a", SLOW, 1)).isInstanceOf(Decision.Limited.class);
+  }
+
+  @Test
+  void shouldTakeAllPermitsOrNone() {
+    take("a", SLOW, 2);
+
+    assertThat(take("a", SLOW, 4)).isInstanceOf(Decision.Limited.class);
+    assertThat(take("a", SLOW, 3)).isEqualTo(allowed());
+  }
+
+  @Test
+  void shouldLimitEachKeyApart() {
+    take("a", SLOW, 5);
+
+    assertThat(take("a", SLOW, 1)).isInstanceOf(Decision.Limited.class);
+    assertThat(take("b", SLOW, 5)).isEqualTo(allowed());
+  }
+
+  @Test
+  void shouldSayWhenPermitsAreThere() {
+    take("a", SLOW, 4);
+
+    assertThat(take("a", SLOW, 3))
+        .asInstanceOf(type(Decision.Limited.class))
+        .extracting(Decision.Limited::retryAfter)
+        .satisfies(
+            wait ->
+                assertThat(wait)
+                    .isBetween(
+                        Duration.ofDays(2).dividedBy(5).minus(TOLERANCE),
+                        Duration.ofDays(2).dividedBy(5).plus(ROUNDING)));
+  }
+
+  @Test
+  void shouldRefillInTimeAndNotBefore() {
+    assertThat(take("a", HOURLY, 2)).isEqualTo(allowed());
+    Decision refused = take("a", HOURLY, 1);
+    assertThat(refused).isInstanceOf(Decision.Limited.class);
+    Duration promised = ((Decision.Limited) refused).retryAfter();
+    assertThat(promised).isBetween(HOUR.minus(TOLERANCE), HOUR.plus(ROUNDING));
+
+    elapse("a", promised.minus(TOLERANCE));
+    assertThat(take("a", HOURLY, 1)).isInstanceOf(Decision.Limited.class);
+    elapse("a", TOLERANCE);
+
+    assertThat(take("a", HOURLY, 1)).isEqualTo(allowed());
+    assertThat(take("a", HOURLY, 1)).isInstanceOf(Decision.Limited.class);
+  }
+
+  @Test
+  void shouldNotSaveUpMoreThanTheBurst() {
+    take("a", HOURLY, 2);
+
+    elapse("a", HOUR.multipliedBy(30));
+
+    assertThat(take("a", HOURLY, 2)).isEqualTo(allowed());
+    assertThat(take("a", HOURLY, 1)).isInstanceOf(Decision.Limited.class);
+  }
+
+  @Test
+  void shouldRefuseToBeAskedForWhatCanNeverBe() {
+    assertThatThrownBy(() -> limiter().acquire("a", SLOW, 6))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("burst of 5");
+    assertThatThrownBy(() -> limiter().acquire("a", SLOW, 0))
+        .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void shouldGiveNoPermitTwiceToThoseWhoAskAtOnce() {
+    List<CompletionStage<Decision>> asked = new ArrayList<>();
+    for (int i = 0; i < 200; i++) {
+      asked.add(limiter().acquire("a", SLOW, 1));
+    }
+
+    assertThat(asked.stream().map(RateLimiterContractTest::get).filter(allowed()::equals))
+        .hasSize(5);
+  }
+
+  protected final Decision take(String key, Rate rate, int permits) {
+    return get(limiter().acquire(key, rate, permits));
+  }
+
+  protected static Decision allowed() {
+    return new Decision.Allowed();
+  }
+
+  protected static <T> T get(CompletionStage<T> stage) {
+    return stage.toCompletableFuture().orTimeout(60, TimeUnit.SECONDS).join();
+  }
+}

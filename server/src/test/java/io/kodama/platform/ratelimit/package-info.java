@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.platform.ratelimit;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.platform.ratelimit.redis;
+
+import org.jspecify.annotations.NullMarked;

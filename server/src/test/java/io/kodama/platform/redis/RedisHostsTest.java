@@ -1,0 +1,44 @@
+package io.kodama.platform.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lettuce.core.resource.EpollProvider;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.resolver.AddressResolverGroup;
+import io.netty.resolver.dns.DnsServerAddresses;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import org.junit.jupiter.api.Test;
+
+class RedisHostsTest {
+
+  /** Less than Netty waits by itself. */
+  private static final long BRIEF_MILLIS = 4000;
+
+  @Test
+  void shouldSoonGiveUpANameThatNobodyAnswersFor() throws Exception {
+    EventLoopGroup loops =
+        EpollProvider.isAvailable()
+            ? EpollProvider.getResources().newEventLoopGroup(1, Thread::new)
+            : new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+      var servers =
+          DnsServerAddresses.singleton((InetSocketAddress) silent.getLocalSocketAddress());
+      try (AddressResolverGroup<InetSocketAddress> hosts =
+          RedisHosts.lookup(host -> servers.stream())) {
+        var answer =
+            hosts
+                .getResolver(loops.next())
+                .resolve(InetSocketAddress.createUnresolved("sentinel-1.test.", 26379));
+
+        assertThat(answer.await(BRIEF_MILLIS)).isTrue();
+        assertThat(answer.cause()).hasMessageContaining("sentinel-1.test");
+      }
+    } finally {
+      loops.shutdownGracefully();
+    }
+  }
+}

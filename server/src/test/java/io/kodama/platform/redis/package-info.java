@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.platform.redis;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.platform.runtime;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,173 @@
+package io.kodama.platform.slack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.Fuzz;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Any member can create a webhook and post 256 KiB to it. */
+class SlackTextFuzzTest {
+
+  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+  private static final Names NAMES = new TestNames();
+  private static final int BODY = 256 * 1024;
+
+  private static final List<String> TOKENS =
+      List.of(
+          " ",
+          "\n",
+          "*",
+          "*a ",
+          "~ ~",
+          "`",
+          "```",
+          "<",
+          ">",
+          "<a|",
+          "<@U1|",
+          "<!subteam^S1",
+          "[",
+          ":",
+          ":a",
+          "::skin-tone-2",
+          "&amp;",
+          "|",
+          "🌸",
+          "\uFDD2");
+
+  private static final List<String> TYPES =
+      List.of(
+          ("rich_text rich_text_list rich_text_quote rich_text_preformatted text link emoji date"
+                  + " user usergroup markdown header section context actions image video alert table"
+                  + " card carousel container layout plan task_card data_visualization action_cell"
+                  + " button overflow plain_text raw_number hologram")
+              .split(" "));
+
+  private static final List<String> FIELDS =
+      List.of(
+          ("blocks attachments elements text fields accessory rows items block child_blocks tasks"
+                  + " fallback title url style bold code indent offset name timestamp is_share chart"
+                  + " series options actions footer")
+              .split(" "));
+
+  @BeforeAll
+  static void loadEmoji() {
+    assertThat(EmojiNames.emoji("+1::skin-tone-2")).isPresent();
+  }
+
+  private static ObjectNode richText(ObjectNode element) {
+    ObjectNode message = NODES.objectNode();
+    ObjectNode block = message.putArray("blocks").addObject().put("type", "rich_text");
+    block.putArray("elements").addObject().putArray("elements").add(element);
+    return message;
+  }
+
+  private static ObjectNode bold(String text) {
+    ObjectNode element = NODES.objectNode().put("type", "text").put("text", text);
+    element.putObject("style").put("bold", true);
+    return richText(element);
+  }
+
+  @Test
+  void shouldConvertRepetitionsInLinearTime() {
+    Fuzz.repetitions(
+        TOKENS,
+        BODY,
+        text -> {
+          SlackText.of(NODES.objectNode().put("text", text), NAMES);
+          SlackText.of(bold(text), NAMES);
+          SlackText.of(
+              richText(NODES.objectNode().put("url", text).put("text", text + "!")), NAMES);
+          SlackText.of(richText(NODES.objectNode().put("type", "emoji").put("name", text)), NAMES);
+          SlackText.plain(text, NAMES);
+        });
+  }
+
+  @Test
+  void shouldNotPadARaggedTableQuadratically() {
+    ObjectNode message = NODES.objectNode();
+    ArrayNode rows = message.putArray("blocks").addObject().put("type", "table").putArray("rows");
+    ArrayNode header = rows.addArray();
+    for (int i = 0; i < 40_000; i++) {
+      header.addObject();
+      rows.addArray();
+    }
+
+    Fuzz.capped("table", () -> assertThat(SlackText.of(message, NAMES)).hasSizeLessThan(2 * BODY));
+  }
+
+  @Test
+  void shouldStopAtDeeplyNestedBlocks() {
+    ObjectNode message = NODES.objectNode().put("text", "fallback");
+    ArrayNode blocks = message.putArray("blocks");
+    for (int i = 0; i < 10_000; i++) {
+      blocks = blocks.addObject().put("type", "container").putArray("child_blocks");
+    }
+
+    Fuzz.capped(
+        "nesting",
+        () -> {
+          assertThat(SlackText.of(message, NAMES)).isEqualTo("fallback");
+          assertThat(Pressable.of(message)).isEmpty();
+        });
+  }
+
+  @Test
+  void shouldKeepTheWordsOfAnyTextInOrder() {
+    List<String> tokens = List.of("*", "~", "_", " ", "\n", "`", "```", "&amp;", "ab", "c", "森");
+    Fuzz.seeds(
+        random -> {
+          String text = Fuzz.text(random, tokens, 60);
+          String words = letters(text.replace("&amp;", ""));
+
+          assertThat(letters(SlackText.of(NODES.objectNode().put("text", text), NAMES)))
+              .isEqualTo(words);
+          assertThat(letters(SlackText.of(bold(text), NAMES))).isEqualTo(letters(text));
+        });
+  }
+
+  private static String letters(String text) {
+    return text.replaceAll("\\P{L}", "");
+  }
+
+  @Test
+  void shouldConvertAnyJson() {
+    Fuzz.seeds(
+        random -> {
+          ObjectNode message = NODES.objectNode();
+          for (int i = 0; i < 20; i++) {
+            message.withArray(i % 4 == 0 ? "attachments" : "blocks").add(object(random, 0));
+          }
+
+          assertThat(SlackText.of(message, NAMES))
+              .hasSizeLessThan(20 * message.toString().length());
+          assertThat(Pressable.of(message)).extracting(Pressable::id).doesNotHaveDuplicates();
+        });
+  }
+
+  private static JsonNode object(Random random, int depth) {
+    ObjectNode object = NODES.objectNode().put("type", Fuzz.pick(random, TYPES));
+    for (int i = random.nextInt(8); i > 0; i--) {
+      object.set(Fuzz.pick(random, FIELDS), value(random, depth + 1));
+    }
+    return object;
+  }
+
+  private static JsonNode value(Random random, int depth) {
+    return switch (random.nextInt(depth > 4 ? 4 : 7)) {
+      case 0 -> NODES.nullNode();
+      case 1 -> NODES.booleanNode(true);
+      case 2 -> NODES.numberNode(random.nextLong() >> random.nextInt(64));
+      case 3 -> NODES.textNode(Fuzz.text(random, TOKENS, 8));
+      case 4 -> object(random, depth);
+      default -> NODES.arrayNode().add(object(random, depth)).add(value(random, depth + 1));
+    };
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.platform.slack;
+
+import org.jspecify.annotations.NullMarked;

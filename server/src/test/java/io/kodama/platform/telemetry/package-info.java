@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.platform.telemetry;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,156 @@
+package io.kodama.platform.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.kodama.LocalhostCertificate;
+import io.kodama.platform.config.ConfigException;
+import io.kodama.platform.config.HttpConfig;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What is said of a certificate and its key before anything starts. */
+class ServerCertificateTest {
+
+  @TempDir private static Path keys;
+  private static LocalhostCertificate rsa;
+  private static LocalhostCertificate elliptic;
+
+  @TempDir private Path folder;
+  private HttpConfig.Tls files;
+
+  @BeforeAll
+  static void makeKeys() throws Exception {
+    rsa = LocalhostCertificate.make(keys.resolve("rsa.p12"), "RSA", "+0d", 90);
+    elliptic = LocalhostCertificate.make(keys.resolve("ec.p12"));
+  }
+
+  @BeforeEach
+  void nameFiles() {
+    files = new HttpConfig.Tls(folder.resolve("cert.pem"), folder.resolve("key.pem"));
+  }
+
+  @Test
+  void shouldReadKeysInEveryFormThatProgramsWrite() throws Exception {
+    for (LocalhostCertificate made : List.of(rsa, elliptic)) {
+      String own = made.equals(rsa) ? "RSA PRIVATE KEY" : "EC PRIVATE KEY";
+      byte[] pkcs8 =
+          made.keys().getKey("server", LocalhostCertificate.PASSWORD.toCharArray()).getEncoded();
+      String older = LocalhostCertificate.pem(own, inner(pkcs8));
+
+      for (String key : List.of(made.key(), older, made.certificate() + "a comment\n" + older)) {
+        write(made.certificate(), key);
+
+        assertThat(ServerCertificate.read(files).key().getEncoded()).isEqualTo(pkcs8);
+      }
+    }
+  }
+
+  /**
+   * What PKCS #8 wraps: after a version and an algorithm, the last element is a string of bytes.
+   */
+  private static byte[] inner(byte[] pkcs8) {
+    int algorithm = (pkcs8[1] < 0 ? 2 + (pkcs8[1] & 0x7F) : 2) + 3;
+    int octets = algorithm + 2 + pkcs8[algorithm + 1];
+    int header = pkcs8[octets + 1] < 0 ? 2 + (pkcs8[octets + 1] & 0x7F) : 2;
+    return Arrays.copyOfRange(pkcs8, octets + header, pkcs8.length);
+  }
+
+  @Test
+  void shouldKeepThoseThatVouchForIt() throws Exception {
+    write(elliptic.certificate() + "\r\n" + rsa.certificate(), elliptic.key());
+
+    assertThat(ServerCertificate.read(files).chain())
+        .extracting(certificate -> certificate.getPublicKey().getAlgorithm())
+        .containsExactly("EC", "RSA");
+  }
+
+  @Test
+  void shouldRefuseTheKeyOfAnother() throws Exception {
+    LocalhostCertificate other = LocalhostCertificate.make(folder.resolve("other.p12"));
+    for (LocalhostCertificate wrong : List.of(rsa, other)) {
+      write(elliptic.certificate(), wrong.key());
+
+      assertThat(problem())
+          .isEqualTo(
+              "http.tls-key: %s does not belong to the first certificate in %s"
+                  .formatted(files.key(), files.certificate()));
+    }
+  }
+
+  @Test
+  void shouldNameWhatIsMissingEncryptedOrDamaged() throws Exception {
+    assertThatThrownBy(() -> ServerCertificate.read(files))
+        .hasMessage(
+            "http.tls-certificate: there is no file %s%nhttp.tls-key: there is no file %s"
+                .formatted(files.certificate(), files.key()));
+
+    write(elliptic.key(), elliptic.key());
+    assertThat(problem()).endsWith("cert.pem holds no certificate in PEM");
+
+    write(elliptic.certificate(), elliptic.certificate());
+    assertThat(problem()).endsWith("key.pem holds no private key in PEM");
+
+    write(elliptic.certificate(), elliptic.key().replace("PRIVATE", "ENCRYPTED PRIVATE"));
+    assertThat(problem()).contains("key.pem is encrypted: write it without its password");
+
+    String older =
+        "-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\n\nAAAA\n-----END RSA PRIVATE KEY-----";
+    write(elliptic.certificate(), older);
+    assertThat(problem()).contains("key.pem is encrypted");
+
+    write(elliptic.certificate().replace("MII", "xII"), elliptic.key());
+    assertThat(problem()).contains("cert.pem is damaged");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8, 2", "44, 11", "64, 16", "365, 30"})
+  void shouldWarnOnlyWhenRenewalIsOverdue(int lifetimeDays, int noticeDays) throws Exception {
+    LocalhostCertificate made =
+        LocalhostCertificate.make(folder.resolve("short.p12"), "EC", "+0d", lifetimeDays);
+    write(made.certificate(), made.key());
+    ServerCertificate certificate = ServerCertificate.read(files);
+    Instant overdue = certificate.end().minus(Duration.ofDays(noticeDays));
+
+    assertThat(certificate.warning(overdue.minusSeconds(1))).isEmpty();
+    assertThat(certificate.warning(overdue.plusSeconds(1))).isPresent();
+  }
+
+  @Test
+  void shouldWarnBeforeAndAfterItsValidity() throws Exception {
+    write(elliptic.certificate(), elliptic.key());
+    ServerCertificate certificate = ServerCertificate.read(files);
+    Instant end = certificate.end();
+
+    assertThat(certificate.warning(end.minus(Duration.ofDays(31)))).isEmpty();
+    assertThat(certificate.warning(end.minus(Duration.ofDays(22))).orElseThrow())
+        .startsWith("the certificate ends on ");
+    assertThat(certificate.warning(end.plusSeconds(1)).orElseThrow())
+        .contains("ended on", "clients refuse it");
+    assertThat(certificate.warning(end.minus(Duration.ofDays(91))).orElseThrow())
+        .contains("is the clock right?");
+  }
+
+  private void write(String certificate, String key) throws Exception {
+    Files.writeString(files.certificate(), certificate);
+    Files.writeString(files.key(), key);
+  }
+
+  private String problem() {
+    ConfigException refusal =
+        catchThrowableOfType(ConfigException.class, () -> ServerCertificate.read(files));
+    assertThat(refusal.problems()).hasSize(1);
+    return refusal.problems().getFirst();
+  }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.presence.memory;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.presence;
-
-import org.jspecify.annotations.NullMarked;

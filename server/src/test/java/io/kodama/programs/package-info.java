@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.programs;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.protocol;
-
-import org.jspecify.annotations.NullMarked;

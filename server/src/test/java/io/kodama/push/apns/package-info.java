@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.push.apns;
-
-import org.jspecify.annotations.NullMarked;

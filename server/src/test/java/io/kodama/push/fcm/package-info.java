@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.push.fcm;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.push.http;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.push.memory;
-
-import org.jspecify.annotations.NullMarked;

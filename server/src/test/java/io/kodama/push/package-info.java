@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.push;
-
-import org.jspecify.annotations.NullMarked;

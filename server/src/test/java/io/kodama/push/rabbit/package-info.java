@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.push.rabbit;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.receipts.memory;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.receipts;
-
-import org.jspecify.annotations.NullMarked;

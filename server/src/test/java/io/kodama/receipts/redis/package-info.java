@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.receipts.redis;
-
-import org.jspecify.annotations.NullMarked;

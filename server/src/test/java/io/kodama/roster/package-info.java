@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.roster;
-
-import org.jspecify.annotations.NullMarked;

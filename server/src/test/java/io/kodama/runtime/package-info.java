@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.runtime;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.slack;
-
-import org.jspecify.annotations.NullMarked;

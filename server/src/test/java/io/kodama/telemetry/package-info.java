@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.telemetry;
-
-import org.jspecify.annotations.NullMarked;
