@@ -1,26 +1,23 @@
 package io.kodama.app;
 
+import io.kodama.core.api.CoreStores;
 import io.kodama.core.balance.WorkerRoster;
 import io.kodama.core.balance.redis.RedisWorkerRoster;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.delivery.DeliveryInbox;
 import io.kodama.core.delivery.redis.RedisDelivery;
 import io.kodama.core.delivery.redis.RedisDeliveryInbox;
-import io.kodama.core.feature.Stores;
+import io.kodama.core.feature.ExternalService;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.ingest.rabbit.RabbitIngestLog;
-import io.kodama.core.ingest.rabbit.UnusableBrokerException;
 import io.kodama.core.live.LiveBus;
 import io.kodama.core.live.redis.RedisLiveBus;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.redis.RedisPresence;
 import io.kodama.core.receipts.DeliveryReceipts;
 import io.kodama.core.receipts.redis.RedisReceipts;
-import io.kodama.feature.notifications.push.NoticeQueue;
-import io.kodama.feature.notifications.push.rabbit.RabbitNoticeQueue;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.http.Readiness;
 import io.kodama.platform.ids.IdGenerator;
@@ -35,11 +32,9 @@ import io.kodama.platform.runtime.Lifecycle;
 import io.kodama.platform.runtime.OnDemand;
 import io.kodama.platform.runtime.StartFailure;
 import io.kodama.platform.telemetry.Metrics;
-import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /**
  * One process of a cluster, on a PostgreSQL, a Redis and a RabbitMQ that are shared by all. Waits
@@ -59,7 +54,7 @@ final class ClusterComposition implements Ports {
   private final Lifecycle lifecycle;
   private final RedisClients redis;
   private final LongSupplier ids;
-  private final Stores stores;
+  private final CoreStores stores;
   private final OnDemand<RedisDelivery> delivery = new OnDemand<>(this::openDelivery);
   private final OnDemand<RedisDeliveryInbox> inbox = new OnDemand<>(this::openInbox);
   private final OnDemand<RedisPresence> presence = new OnDemand<>(this::openPresence);
@@ -76,7 +71,7 @@ final class ClusterComposition implements Ports {
     this.lifecycle = lifecycle;
     this.instance = InstanceName.of(config.serverName());
     redis =
-        reach(
+        ExternalService.connect(
             "Redis",
             config.redisUrl(),
             "redis.url",
@@ -84,13 +79,13 @@ final class ClusterComposition implements Ports {
     lifecycle.onStop("Redis", redis::close);
     readiness.add("redis", redis::isReady);
     ids = makesIds(config) ? leasedIds() : ClusterComposition::noIds;
-    stores = Stores.open(config.db().orElseThrow(), PATIENCE, ids);
+    stores = DatabaseStartup.open(config.db().orElseThrow(), PATIENCE, ids);
     lifecycle.onStop("the database pool", stores::close);
     RemotePlace.open(config, stores, PATIENCE, metrics)
         .ifPresent(cassandra -> readiness.add("cassandra", cassandra::isReady));
     config.standby().ifPresent(standby -> stores.database().readFrom(standby, metrics));
     readiness.add("database", stores.database()::isReady);
-    stores.keepPartitions(config.ingest().partitions());
+    DatabaseStartup.keepPartitions(stores.database(), config.ingest().partitions());
   }
 
   static ClusterComposition open(Config config, Metrics metrics, Readiness readiness)
@@ -101,31 +96,6 @@ final class ClusterComposition implements Ports {
     } catch (StartFailure | RuntimeException e) {
       lifecycle.close();
       throw e;
-    }
-  }
-
-  /**
-   * Reaches something that other processes run.
-   *
-   * @param where its address, which may hold a password
-   */
-  private static <T> T reach(String what, String where, String setting, Supplier<T> connect)
-      throws StartFailure {
-    try {
-      return connect.get();
-    } catch (UnusableBrokerException | ConfigException e) {
-      throw new StartFailure(String.valueOf(e.getMessage()), e);
-    } catch (RuntimeException e) {
-      throw StartFailure.unreachable(what, withoutPassword(where), setting, e);
-    }
-  }
-
-  private static String withoutPassword(String url) {
-    try {
-      URI uri = URI.create(url);
-      return uri.getHost() == null ? "the address given" : uri.getHost() + ":" + uri.getPort();
-    } catch (IllegalArgumentException e) {
-      return "the address given";
     }
   }
 
@@ -147,14 +117,15 @@ final class ClusterComposition implements Ports {
 
   private RedisDelivery openDelivery() throws StartFailure {
     RedisDelivery opened =
-        reach("Redis", config.redisUrl(), "redis.url", () -> new RedisDelivery(redis));
+        ExternalService.connect(
+            "Redis", config.redisUrl(), "redis.url", () -> new RedisDelivery(redis));
     lifecycle.onStop("delivery", opened::close);
     return opened;
   }
 
   private RedisDeliveryInbox openInbox() throws StartFailure {
     RedisDeliveryInbox opened =
-        reach(
+        ExternalService.connect(
             "Redis", config.redisUrl(), "redis.url", () -> new RedisDeliveryInbox(redis, instance));
     lifecycle.onStop("the inbox", opened::close);
     readiness.add("delivery", opened::isReady);
@@ -163,7 +134,7 @@ final class ClusterComposition implements Ports {
 
   private RedisPresence openPresence() throws StartFailure {
     RedisPresence opened =
-        reach(
+        ExternalService.connect(
             "Redis",
             config.redisUrl(),
             "redis.url",
@@ -178,7 +149,7 @@ final class ClusterComposition implements Ports {
   private RabbitIngestLog openLog() throws StartFailure {
     LateRefusals refusals = new LateRefusals(delivery());
     RabbitIngestLog opened =
-        reach(
+        ExternalService.connect(
             "RabbitMQ",
             config.rabbitUrls().getFirst(),
             "rabbit.urls",
@@ -196,7 +167,7 @@ final class ClusterComposition implements Ports {
   }
 
   @Override
-  public Stores stores() {
+  public CoreStores stores() {
     return stores;
   }
 
@@ -237,7 +208,7 @@ final class ClusterComposition implements Ports {
 
   private RedisLiveBus openLive() throws StartFailure {
     RedisLiveBus opened =
-        reach(
+        ExternalService.connect(
             "Redis",
             config.redisUrl(),
             "redis.url",
@@ -257,18 +228,6 @@ final class ClusterComposition implements Ports {
     RedisReceipts opened = new RedisReceipts(redis);
     lifecycle.onStop("receipts", opened::close);
     return opened;
-  }
-
-  @Override
-  public NoticeQueue notices() throws StartFailure {
-    RabbitNoticeQueue queue =
-        reach(
-            "RabbitMQ",
-            config.rabbitUrls().getFirst(),
-            "rabbit.urls",
-            () -> new RabbitNoticeQueue(config.rabbitUrls(), instance));
-    readiness.add("push queue", queue::isReady);
-    return queue;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.kodama.app;
 
-import io.kodama.core.feature.Stores;
+import io.kodama.core.api.CoreStores;
+import io.kodama.feature.attachments.FileStore;
 import io.kodama.feature.attachments.FileVaults;
 import io.kodama.feature.attachments.Mover;
 import io.kodama.platform.config.Composition;
@@ -48,7 +49,7 @@ public final class ClusterMove {
           "this takes a server by itself to a cluster: --to names a file with composition: cluster");
     }
     DbConfig target = to.db().orElseThrow();
-    try (Stores stores = open(target)) {
+    try (CoreStores stores = open(target)) {
       DatabaseMove move = new DatabaseMove(installation.stores().database(), stores.database());
       if (!move.ownsTarget()) {
         throw notOwner(target);
@@ -76,9 +77,9 @@ public final class ClusterMove {
     copyKeys();
   }
 
-  private static Stores open(DbConfig target) throws StartFailure {
+  private static CoreStores open(DbConfig target) throws StartFailure {
     try {
-      return Stores.open(target, Duration.ZERO, Stores.NO_IDS);
+      return DatabaseStartup.open(target, Duration.ZERO, DatabaseStartup.NO_IDS);
     } catch (StartFailure e) {
       throw e.getCause() instanceof OutdatedSchemaException ? notOwner(target) : e;
     }
@@ -90,8 +91,8 @@ public final class ClusterMove {
             .formatted(target.user()));
   }
 
-  private void moveFiles(Stores stores) throws StartFailure, IOException {
-    if (from.s3().isPresent() || stores.files().count() == 0) {
+  private void moveFiles(CoreStores stores) throws StartFailure, IOException {
+    if (from.s3().isPresent() || new FileStore(stores.database()).count() == 0) {
       return; // they lie where a cluster finds them
     }
     try (Lifecycle lifecycle = new Lifecycle()) {
@@ -102,7 +103,10 @@ public final class ClusterMove {
                       new StartFailure(
                           "the cluster has no place for files: set files.s3 or files.dir there"));
       Mover.Tally end =
-          new Mover(FileVaults.folder(from.filesDir().orElseThrow()), place.files(), stores.files())
+          new Mover(
+                  FileVaults.folder(from.filesDir().orElseThrow()),
+                  place.files(),
+                  new FileStore(stores.database()))
               .move(
                   false,
                   tally ->

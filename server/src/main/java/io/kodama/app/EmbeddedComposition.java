@@ -1,12 +1,12 @@
 package io.kodama.app;
 
 import io.kodama.app.backup.BeforeUpgrade;
+import io.kodama.core.api.CoreStores;
 import io.kodama.core.balance.WorkerRoster;
 import io.kodama.core.balance.memory.OnlyWorker;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.delivery.DeliveryInbox;
 import io.kodama.core.delivery.memory.MemoryDelivery;
-import io.kodama.core.feature.Stores;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.ingest.memory.MemoryIngestLog;
@@ -16,8 +16,6 @@ import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.memory.MemoryPresence;
 import io.kodama.core.receipts.DeliveryReceipts;
 import io.kodama.core.receipts.memory.MemoryReceipts;
-import io.kodama.feature.notifications.push.NoticeQueue;
-import io.kodama.feature.notifications.push.memory.MemoryNoticeQueue;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.embedded.DataFolderInUseException;
@@ -51,7 +49,7 @@ final class EmbeddedComposition implements Ports {
   private static final Duration DB_TIMEOUT = Duration.ofSeconds(10);
 
   private final Lifecycle lifecycle;
-  private final Stores stores;
+  private final CoreStores stores;
   private final LongSupplier ids;
   private final MemoryIngestLog log;
   private final MemoryDelivery delivery;
@@ -63,7 +61,7 @@ final class EmbeddedComposition implements Ports {
   private final MemorySampleBoard board = new MemorySampleBoard();
 
   private EmbeddedComposition(
-      Config config, Lifecycle lifecycle, Stores stores, LongSupplier ids, Metrics metrics) {
+      Config config, Lifecycle lifecycle, CoreStores stores, LongSupplier ids, Metrics metrics) {
     this.lifecycle = lifecycle;
     this.stores = stores;
     this.ids = ids;
@@ -87,11 +85,11 @@ final class EmbeddedComposition implements Ports {
       EmbeddedPostgres postgres = startPostgres(config.dataDir());
       lifecycle.onStop("PostgreSQL", postgres::close);
       LongSupplier ids = new IdGenerator(NodeNumber.fixed(0), InstantSource.system());
-      Stores stores =
-          Stores.open(
+      CoreStores stores =
+          DatabaseStartup.open(
               database(postgres), Duration.ZERO, ids, schema -> BeforeUpgrade.copy(config, schema));
       lifecycle.onStop("the database pool", stores::close);
-      stores.keepPartitions(config.ingest().partitions());
+      DatabaseStartup.keepPartitions(stores.database(), config.ingest().partitions());
       EmbeddedComposition composition =
           new EmbeddedComposition(config, lifecycle, stores, ids, metrics);
       readiness.add("database", stores.database()::isReady);
@@ -146,7 +144,7 @@ final class EmbeddedComposition implements Ports {
   }
 
   @Override
-  public Stores stores() {
+  public CoreStores stores() {
     return stores;
   }
 
@@ -188,11 +186,6 @@ final class EmbeddedComposition implements Ports {
   @Override
   public DeliveryReceipts receipts() {
     return receipts;
-  }
-
-  @Override
-  public NoticeQueue notices() {
-    return new MemoryNoticeQueue();
   }
 
   @Override

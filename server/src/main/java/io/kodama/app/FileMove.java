@@ -1,5 +1,6 @@
 package io.kodama.app;
 
+import io.kodama.feature.attachments.FileStore;
 import io.kodama.feature.attachments.FileVaults;
 import io.kodama.feature.attachments.Mover;
 import io.kodama.feature.attachments.Mover.Tally;
@@ -46,10 +47,12 @@ public final class FileMove {
       S3Vault store =
           FileVaults.store(config.s3().get(), new Metrics(), InstantSource.system(), lifecycle);
       store.prepare();
-      long all = installation.stores().files().count();
+      long all = new FileStore(installation.stores().database()).count();
       Mover mover =
           new Mover(
-              toStore ? folder : store, toStore ? store : folder, installation.stores().files());
+              toStore ? folder : store,
+              toStore ? store : folder,
+              new FileStore(installation.stores().database()));
       Tally end = mover.move(removes, tally -> progress.accept(line(tally, all)));
       progress.accept(summary(end));
       return end.lost() + end.damaged() == 0;

@@ -3,6 +3,7 @@ package io.kodama.app;
 import io.kodama.core.store.MessagePlace;
 import io.kodama.core.store.RemoteMoves;
 import io.kodama.core.store.RemoteMoves.Look;
+import io.kodama.core.store.postgres.PostgresRemoteMoves;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.runtime.StartFailure;
@@ -42,7 +43,8 @@ public final class HistoryCheck {
               + " PostgreSQL");
     }
     try {
-      return new HistoryCheck(installation.stores().remoteMoves(), new Progress(lines))
+      return new HistoryCheck(
+              new PostgresRemoteMoves(installation.stores().database()), new Progress(lines))
           .run(toGiveUp, installation.ids());
     } catch (StoreUnavailableException e) {
       throw new StartFailure(

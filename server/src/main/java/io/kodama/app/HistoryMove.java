@@ -4,6 +4,7 @@ import io.kodama.core.store.MessagePlace;
 import io.kodama.core.store.RemoteMoves;
 import io.kodama.core.store.RemoteMoves.Step;
 import io.kodama.core.store.RemoteMoves.Way;
+import io.kodama.core.store.postgres.PostgresRemoteMoves;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.runtime.StartFailure;
@@ -47,7 +48,7 @@ public final class HistoryMove {
               .formatted(toCassandra));
     }
     Way way = toCassandra ? Way.OUT : Way.BACK;
-    RemoteMoves moves = installation.stores().remoteMoves();
+    RemoteMoves moves = new PostgresRemoteMoves(installation.stores().database());
     try {
       progress.accept("About %,d messages to move.".formatted(moves.left(way)));
       return new HistoryMove(moves, way, progress).run();

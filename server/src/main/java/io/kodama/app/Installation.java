@@ -2,7 +2,7 @@ package io.kodama.app;
 
 import io.kodama.app.backup.BeforeUpgrade;
 import io.kodama.app.demo.DemoSettings;
-import io.kodama.core.feature.Stores;
+import io.kodama.core.api.CoreStores;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.DbConfig;
@@ -41,7 +41,7 @@ public final class Installation implements AutoCloseable {
   private static final Duration DB_TIMEOUT = Duration.ofSeconds(10);
 
   private final Lifecycle lifecycle;
-  private final Stores stores;
+  private final CoreStores stores;
   private final DbConfig database;
   private final boolean isServed;
   private final LongSupplier ids =
@@ -49,7 +49,8 @@ public final class Installation implements AutoCloseable {
           NodeNumber.fixed(RandomGenerator.getDefault().nextInt(1, NodeNumber.MAX + 1)),
           InstantSource.system());
 
-  private Installation(Lifecycle lifecycle, Stores stores, DbConfig database, boolean isServed) {
+  private Installation(
+      Lifecycle lifecycle, CoreStores stores, DbConfig database, boolean isServed) {
     this.lifecycle = lifecycle;
     this.stores = stores;
     this.database = database;
@@ -73,14 +74,14 @@ public final class Installation implements AutoCloseable {
             case EMBEDDED -> embedded(config.dataDir(), lifecycle, isServed);
             case CLUSTER -> config.db().orElseThrow();
           };
-      Stores stores =
+      CoreStores stores =
           config.composition() == Composition.EMBEDDED
-              ? Stores.open(
+              ? DatabaseStartup.open(
                   database,
                   Duration.ZERO,
-                  Stores.NO_IDS,
+                  DatabaseStartup.NO_IDS,
                   schema -> BeforeUpgrade.copy(config, schema))
-              : Stores.open(database, Duration.ZERO, Stores.NO_IDS);
+              : DatabaseStartup.open(database, Duration.ZERO, DatabaseStartup.NO_IDS);
       lifecycle.onStop("the database pool", stores::close);
       RemotePlace.open(config, stores, Duration.ZERO, new Metrics());
       return new Installation(lifecycle, stores, database, isServed.get());
@@ -122,7 +123,7 @@ public final class Installation implements AutoCloseable {
     return database;
   }
 
-  public Stores stores() {
+  public CoreStores stores() {
     return stores;
   }
 

@@ -1,6 +1,6 @@
 package io.kodama.app;
 
-import io.kodama.core.feature.Stores;
+import io.kodama.core.api.CoreStores;
 import io.kodama.core.store.RemoteMessageService;
 import io.kodama.platform.config.CassandraConfig;
 import io.kodama.platform.config.Config;
@@ -43,9 +43,9 @@ final class RemotePlace {
    * @throws StartFailure when it does not answer in time, or there is no library for it
    */
   static Optional<RemoteMessageService.Reached> open(
-      Config config, Stores stores, Duration patience, Metrics metrics) throws StartFailure {
+      Config config, CoreStores stores, Duration patience, Metrics metrics) throws StartFailure {
     if (config.cassandra().isEmpty()) {
-      if (stores.needRemoteStore()) {
+      if (stores.database().needsRemoteStore()) {
         throw new StartFailure(
             "cassandra.nodes is not set, but messages of this installation lie in a Cassandra: name"
                 + " its nodes, or bring them back with `kodama history move --to postgres` first");
@@ -54,8 +54,10 @@ final class RemotePlace {
     }
     CassandraConfig cassandra = config.cassandra().get();
     RemoteMessageService.Reached reached = reach(cassandra, patience);
-    stores.keepMessagesIn(
-        new MeasuredRemoteStore(reached, metrics), cassandra.takesNew(), cassandra.stay());
+    stores
+        .database()
+        .keepMessagesIn(
+            new MeasuredRemoteStore(reached, metrics), cassandra.takesNew(), cassandra.stay());
     return Optional.of(reached);
   }
 

@@ -3,13 +3,19 @@ package io.kodama.app;
 import io.kodama.app.backup.NightlyBackups;
 import io.kodama.app.demo.DemoAccounts;
 import io.kodama.app.demo.DemoChat;
+import io.kodama.core.api.CoreStores;
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.auth.ApiKeyWatch;
 import io.kodama.core.auth.Revocations;
-import io.kodama.core.feature.Stores;
+import io.kodama.core.auth.TeamRules;
+import io.kodama.core.feature.ApiContext;
+import io.kodama.core.feature.CoreServices;
+import io.kodama.core.feature.Feature;
 import io.kodama.core.gateway.Gateway;
+import io.kodama.core.rest.Api;
+import io.kodama.core.rest.ApiSettings;
 import io.kodama.core.user.UserStore.User;
-import io.kodama.feature.signin.Accounts;
+import io.kodama.feature.signin.SignInFeature;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.HttpConfig;
@@ -97,19 +103,30 @@ public final class Server implements AutoCloseable {
       AccessTokens tokens = preparations.tokens();
       preparations.revocations().start(ports.stores().tokens(), ports.stores().users());
       lifecycle.onStop("revocations", preparations.revocations()::close);
-      Roles roles = new Roles(config, ports, tokens, preparations.revocations(), metrics);
+      Roles roles = new Roles(config, ports, tokens, metrics);
+      CoreServices core =
+          new CoreServices(
+              config,
+              ports.stores(),
+              ports,
+              tokens,
+              preparations.revocations(),
+              new TeamRules(ports.stores().settings(), config.team(), CLOCK),
+              ports.ids(),
+              CLOCK,
+              metrics,
+              readiness,
+              lifecycle);
+      Features features = new Features(core);
       Gateway gateway = has(ServerRole.GATEWAY) ? roles.openGateway(lifecycle) : null;
       if (has(ServerRole.WORKER)) {
         roles.startWorker(lifecycle);
       }
-      if (has(ServerRole.PUSH)) {
-        roles.startNotifier(lifecycle);
-      }
-      if (has(ServerRole.API)) {
-        roles.startMailer(lifecycle);
+      for (Feature feature : features.all()) {
+        feature.start();
       }
       lifecycle.onStop("the ingest log", ports::refuseDrafts);
-      Site site = has(ServerRole.API) ? site(roles, ports, preparations, samples) : null;
+      Site site = has(ServerRole.API) ? site(core, features, preparations, samples) : null;
       http = listen(preparations, gateway == null ? null : gateway::handle, site);
       if (gateway != null) {
         lifecycle.onStop("connections", gateway::drain);
@@ -197,7 +214,7 @@ public final class Server implements AutoCloseable {
   }
 
   /** Before the port opens, so that nobody slips in. */
-  private static void prepareDemo(Purpose purpose, Stores stores, Revocations revocations) {
+  private static void prepareDemo(Purpose purpose, CoreStores stores, Revocations revocations) {
     DemoAccounts demo = new DemoAccounts(stores.users(), CLOCK);
     switch (purpose) {
       case DEMO -> demo.switchOn();
@@ -251,32 +268,38 @@ public final class Server implements AutoCloseable {
     }
   }
 
-  private Site site(Roles roles, Ports ports, Preparations preparations, Samples samples)
+  private Site site(
+      CoreServices core, Features features, Preparations preparations, Samples samples)
       throws StartFailure {
     ExecutorService threads =
         Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("request-", 0).factory());
     lifecycle.onStop("requests", threads::shutdownNow);
-    ApiKeyWatch keys = new ApiKeyWatch(ports.stores().tokens());
+    ApiKeyWatch keys = new ApiKeyWatch(core.stores().tokens());
     lifecycle.onStop("the watch over API keys", keys::close);
     keys.start();
-    Accounts accounts = roles.accounts();
-    ApiPorts apiPorts = roles.apiPorts(lifecycle);
+    Api api =
+        ApiContext.createApi(
+            core,
+            features.all(),
+            ApiSettings.of(config),
+            new ProcessFacts(config.serverName(), metrics, samples),
+            threads);
+    CoreStores stores = core.stores();
     demo =
         new DemoChat(
             new DemoChat.Ports(
-                apiPorts.users(),
-                apiPorts.rooms(),
-                apiPorts.messages(),
-                apiPorts.delivery(),
-                ports.ingest()),
-            accounts,
-            ports.ids(),
+                stores.users(),
+                stores.rooms(),
+                stores.messages(),
+                core.adapters().delivery(),
+                core.adapters().ingest()),
+            features.get(SignInFeature.class).accounts(),
+            core.ids(),
             CLOCK);
     WebUi ui = preparations.ui();
-    TeamName name = TeamName.tellTo(ui::rename, apiPorts.people().rules());
+    TeamName name = TeamName.tellTo(ui::rename, core.rules());
     lifecycle.onStop("the watch over the server's name", name::close);
-    return new Site(
-        roles.api(apiPorts, accounts, threads, samples).router(preparations.vertx()), ui);
+    return new Site(api.router(preparations.vertx()), ui);
   }
 
   /** Before anybody asks for the certificate. */

@@ -1,5 +1,6 @@
 package io.kodama.model;
 
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,4 +40,7 @@ public record Attachment(
         ? Message.DELETED_CONTENT
         : String.join("\n", files.stream().map(Attachment::name).toList());
   }
+
+  /** For how long a file may wait until a message takes it up. */
+  public static final Duration MAX_UNATTACHED_AGE = Duration.ofDays(1);
 }

@@ -3,7 +3,7 @@ package io.kodama.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kodama.core.feature.Stores;
+import io.kodama.core.api.CoreStores;
 import io.kodama.local.PostgresServer;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.runtime.StartFailure;
@@ -45,15 +45,15 @@ class StoresIT {
   }
 
   private static boolean canBeOpened(PostgresServer postgres) {
-    try (Stores stores = open(postgres, Duration.ofMinutes(1))) {
+    try (CoreStores stores = open(postgres, Duration.ofMinutes(1))) {
       return stores.users().credentials("nobody").isEmpty();
     } catch (StartFailure e) {
       return false;
     }
   }
 
-  private static Stores open(PostgresServer postgres, Duration patience) throws StartFailure {
-    return Stores.open(
+  private static CoreStores open(PostgresServer postgres, Duration patience) throws StartFailure {
+    return DatabaseStartup.open(
         new DbConfig(
             postgres.jdbcUrl() + "?loginTimeout=5", postgres.user(), "", 4, Duration.ofSeconds(10)),
         patience,

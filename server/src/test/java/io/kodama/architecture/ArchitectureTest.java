@@ -1,383 +1,299 @@
 package io.kodama.architecture;
 
-import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
-import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.Map.entry;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.lang.ArchRule;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.kodama.core.feature.DependsOn;
+import io.kodama.core.feature.Feature;
+import io.kodama.core.rest.Routes;
+import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * The structure, as a table. A new package is a new row; a new arrow is a change of a row, and a
- * reason to stop and think. Steps never use each other: they meet in ports.
- */
+/** Enforces the structure that ARCHITECTURE.md describes. */
 class ArchitectureTest {
 
   private static final String BASE = "io.kodama.";
 
-  /** Each package of the server and the packages of ours that it may use. */
-  private static final Map<String, Set<String>> MAY_USE = new TreeMap<>();
+  /** A layer may use only the layers before it. */
+  private static final List<String> LAYERS = List.of("model", "platform", "core", "feature", "app");
 
-  private static final Set<String> PORTS =
-      Set.of(
-          "message",
-          "config",
-          "runtime",
-          "telemetry",
-          "ingest",
-          "store",
-          "delivery",
-          "presence",
-          "live",
-          "admission",
-          "receipts");
+  /** The steps of the message path. They communicate only through the ports. */
+  private static final List<String> STEPS = List.of("core.gateway", "core.worker", "core.api");
 
-  static {
-    // values
-    row("message");
-    row("runtime");
-    row("config");
-    row("telemetry");
-    row("pictures");
-    row("media", "message");
-    // ports
-    row("ingest", "message");
-    row("store", "message", "config");
-    row("delivery", "message", "runtime");
-    row("presence", "message");
-    row("live", "message");
-    row("admission", "config");
-    row("push", "message", "store");
-    row("mail");
-    row("receipts", "message");
-    row("files", "message");
-    row("ids");
-    row("search", "message");
-    row("balance");
-    row("operations", "runtime", "telemetry");
-    // adapters
-    row("redis", "config", "runtime", "telemetry");
-    row("ingest.memory", "ingest", "message", "config", "telemetry", "runtime");
-    row("ingest.rabbit", "ingest", "message", "config", "telemetry", "runtime");
-    row("store.postgres", "store", "message", "config", "runtime", "telemetry");
-    row("delivery.memory", "delivery", "message", "runtime", "telemetry");
-    row("delivery.redis", "delivery", "message", "runtime", "telemetry", "redis");
-    row("presence.memory", "presence", "message", "config", "runtime");
-    row("presence.redis", "presence", "message", "config", "runtime", "redis");
-    row("live.memory", "live", "message");
-    row("live.redis", "live", "message", "redis");
-    row("admission.memory", "admission", "config", "runtime");
-    row("admission.redis", "admission", "config", "redis");
-    row("ids.redis", "ids", "redis", "runtime");
-    row("balance.memory", "balance");
-    row("balance.redis", "balance", "redis", "runtime");
-    row("push.http", "push", "message", "config");
-    row("push.webpush", "push", "push.http", "message", "store", "config");
-    row("push.fcm", "push", "push.http", "message", "store", "config");
-    row("push.apns", "push", "push.http", "message", "store", "config");
-    row("push.webhook", "push", "push.http", "message", "store", "config");
-    row("push.log", "push", "message", "store");
-    row("push.memory", "push", "message", "store", "runtime");
-    row("push.rabbit", "push", "message", "store", "runtime");
-    row("mail.smtp", "mail", "config");
-    row("files.folder", "files", "message");
-    row("files.s3", "files", "message", "config", "telemetry");
-    row("search.lucene", "search", "message");
-    row("receipts.memory", "receipts", "message");
-    row("receipts.redis", "receipts", "message", "redis");
-    row("operations.memory", "operations");
-    row("operations.redis", "operations", "redis");
-    // what two steps share
-    row("protocol", "message", "store", "delivery", "presence", "live");
-    row("auth", "message", "store", "config", "runtime");
-    row("auth.passkey", "auth", "message", "store");
-    row("auth.openid", "auth", "message", "config");
-    row("roster", "auth");
-    row(
-        "attachments",
-        "config",
-        "files",
-        "media",
-        "message",
-        "pictures",
-        "runtime",
-        "store",
-        "telemetry");
-    row("finding", "message", "runtime", "search", "store", "telemetry");
-    row("intake", "message", "ingest", "store", "telemetry");
-    row("programs", "push.http", "store");
-    // the process's one port
-    row("tls", "config", "runtime");
-    row("http", "admission", "config", "runtime", "telemetry");
-    // steps
-    row("gateway.socket", "protocol");
-    row("gateway.live", with(PORTS, "protocol", "gateway.socket"));
-    row("gateway", with(PORTS, "protocol", "auth", "intake", "gateway.live", "gateway.socket"));
-    row(
-        "api",
-        with(
-            PORTS,
-            "protocol",
-            "auth",
-            "auth.openid",
-            "auth.passkey",
-            "intake",
-            "operations",
-            "http",
-            "files",
-            "finding",
-            "search",
-            "media",
-            "attachments",
-            "pictures",
-            "programs",
-            "roster",
-            "slack",
-            "mcp"));
-    row("worker", with(PORTS, "balance"));
-    row("notifier", with(PORTS, "push"));
-    row("mailer", with(PORTS, "mail", "auth"));
-    row("callout", with(PORTS, "protocol", "push", "push.http"));
-    row("retention", with(PORTS));
-    // around the server
-    row("demo", "auth", "config", "delivery", "ingest", "message", "runtime", "store");
-    row("backup", "config", "files.s3", "runtime", "store.postgres", "telemetry");
-    row("slack", "message");
-    row("mcp");
-    row(
-        "imports",
-        "attachments",
-        "auth",
-        "config",
-        "message",
-        "roster",
-        "runtime",
-        "slack",
-        "store");
-    row("imports.slack", "imports", "slack");
-    row("imports.mattermost", "imports", "message", "slack");
-    row("imports.line", "imports");
-    row("imports.own", "config", "imports", "message", "store");
-    row("exports", "config", "files", "media", "message", "runtime", "slack", "store");
-    row(
-        "command", "app", "auth", "backup", "config", "demo", "exports", "imports", "message",
-        "runtime", "store");
-  }
+  private static final int MAX_CLASSES_PER_PACKAGE = 42;
 
-  /** Who may use a library; everybody else reaches it through a port. */
-  private static final Map<String, Set<String>> VENDORS =
+  /** The packages that may use each library. A package name ending in ".." includes subpackages. */
+  private static final Map<String, Set<String>> LIBRARIES =
       Map.ofEntries(
-          Map.entry(
-              "io.netty..", Set.of("http", "gateway", "gateway.live", "gateway.socket", "redis")),
-          Map.entry("io.vertx..", Set.of("gateway", "api", "http", "app")),
-          Map.entry(
-              "io.lettuce..",
+          entry("io.netty..", Set.of("platform.http", "platform.redis", "core.gateway..")),
+          entry(
+              "io.vertx..",
+              Set.of("platform.http", "core.gateway", "core.rest", "feature.attachments", "app")),
+          entry("io.lettuce..", Set.of("platform.redis", "*.*.redis")),
+          entry(
+              "com.rabbitmq..", Set.of("core.ingest.rabbit", "feature.notifications.push.rabbit")),
+          entry("jakarta.mail..", Set.of("platform.mail.smtp")),
+          entry("org.eclipse.angus..", Set.of("platform.mail.smtp")),
+          entry("javax.sql..", Set.of("platform.db")),
+          entry("com.zaxxer..", Set.of("platform.db")),
+          entry("org.flywaydb..", Set.of("platform.db")),
+          entry("org.postgresql..", Set.of("platform.db..")),
+          entry(
+              "org.apache.commons..",
               Set.of(
-                  "redis",
-                  "delivery.redis",
-                  "presence.redis",
-                  "live.redis",
-                  "admission.redis",
-                  "ids.redis",
-                  "balance.redis",
-                  "operations.redis",
-                  "receipts.redis")),
-          Map.entry("com.rabbitmq..", Set.of("ingest.rabbit", "push.rabbit")),
-          Map.entry("jakarta.mail..", Set.of("mail.smtp")),
-          Map.entry("org.eclipse.angus..", Set.of("mail.smtp")),
-          Map.entry("java.sql..", Set.of("store.postgres")),
-          Map.entry("javax.sql..", Set.of("store.postgres")),
-          Map.entry("com.zaxxer..", Set.of("store.postgres")),
-          Map.entry("org.flywaydb..", Set.of("store.postgres")),
-          Map.entry("org.postgresql..", Set.of("store.postgres")),
-          Map.entry(
-              "org.apache.commons..", Set.of("backup", "store.postgres", "roster", "imports")),
-          Map.entry("net.fellbaum..", Set.of("slack")),
-          Map.entry("io.modelcontextprotocol..", Set.of("mcp")),
-          Map.entry("org.commonmark..", Set.of("exports")),
-          Map.entry("io.micrometer..", Set.of("telemetry")),
-          Map.entry("com.nimbusds..", Set.of("auth", "auth.openid", "mail.smtp")),
-          Map.entry("net.minidev..", Set.of("auth.openid")),
-          Map.entry("com.webauthn4j..", Set.of("auth.passkey")),
-          Map.entry("com.eatthepath..", Set.of("auth")),
-          Map.entry("org.springframework..", Set.of("auth")),
-          Map.entry("org.bouncycastle..", Set.of("auth", "tls")),
-          Map.entry(
-              "com.fasterxml.jackson..",
-              Set.of(
-                  "protocol",
-                  "api",
-                  "auth",
-                  "imports",
-                  "imports.slack",
-                  "imports.mattermost",
-                  "imports.own",
-                  "callout",
-                  "exports",
-                  "slack",
-                  "mcp",
-                  "store.postgres",
-                  "operations.redis",
-                  "push.http",
-                  "push.fcm",
-                  "push.apns",
-                  "push.webpush",
-                  "push.webhook")),
-          Map.entry("software.amazon..", Set.of("files.s3")),
-          Map.entry("org.apache.lucene..", Set.of("search.lucene")),
-          Map.entry("org.shredzone..", Set.of("tls")),
-          Map.entry("com.twelvemonkeys..", Set.of("pictures")),
-          Map.entry("org.apache.pdfbox..", Set.of("pictures")),
-          Map.entry("org.apache.tika..", Set.of("media")),
-          Map.entry("javax.imageio..", Set.of("pictures")),
-          Map.entry("org.yaml..", Set.of("config")),
-          Map.entry("picocli..", Set.of("command")),
-          Map.entry("ch.qos.logback..", Set.of("command")));
+                  "app.backup",
+                  "platform.db.embedded",
+                  "feature.users.csv",
+                  "feature.importexport.imports")),
+          entry("net.fellbaum..", Set.of("platform.slack")),
+          entry("io.modelcontextprotocol..", Set.of("feature.mcp")),
+          entry("org.commonmark..", Set.of("feature.importexport.exports")),
+          entry("io.micrometer..", Set.of("platform.telemetry")),
+          entry("com.nimbusds..", Set.of("core.auth", "feature.signin.oidc", "platform.mail.smtp")),
+          entry("net.minidev..", Set.of("feature.signin.oidc")),
+          entry("com.webauthn4j..", Set.of("feature.signin.passkey")),
+          entry("com.eatthepath..", Set.of("feature.signin.twofactor")),
+          entry("org.springframework..", Set.of("feature.signin.password")),
+          entry("org.bouncycastle..", Set.of("feature.signin..", "platform.tls")),
+          entry("software.amazon..", Set.of("platform.blob.s3")),
+          entry("org.apache.lucene..", Set.of("feature.search.index.lucene")),
+          entry("org.shredzone..", Set.of("platform.tls")),
+          entry("com.twelvemonkeys..", Set.of("platform.image")),
+          entry("org.apache.pdfbox..", Set.of("platform.image")),
+          entry("javax.imageio..", Set.of("platform.image")),
+          entry("org.apache.tika..", Set.of("platform.media")),
+          entry("org.yaml..", Set.of("platform.config")),
+          entry("picocli..", Set.of("app.cli")),
+          entry("ch.qos.logback..", Set.of("app.cli")));
 
   private static final JavaClasses CLASSES =
       new ClassFileImporter().importPath(Path.of("target", "classes"));
 
   @Test
-  void shouldKeepToTheTable() {
-    List<String> violations = new ArrayList<>();
-    for (JavaClass type : ours()) {
-      String from = name(type);
-      if (from.equals("app")) {
-        continue;
-      }
-      for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
-        JavaClass target = dependency.getTargetClass().getBaseComponentType();
-        if (!target.getPackageName().startsWith(BASE)) {
-          continue;
-        }
-        String to = name(target);
-        if (!to.equals(from) && !MAY_USE.getOrDefault(from, Set.of()).contains(to)) {
-          violations.add(from + " → " + to + ": " + dependency.getDescription());
-        }
-      }
+  void shouldPutEveryClassInALayer() {
+    assertThat(CLASSES.stream().map(ArchitectureTest::layer).collect(toSet()))
+        .containsExactlyInAnyOrderElementsOf(LAYERS);
+  }
+
+  @Test
+  void shouldDependOnlyOnLowerLayers() {
+    assertNoDependency((from, to) -> LAYERS.indexOf(layer(from)) < LAYERS.indexOf(layer(to)));
+  }
+
+  @Test
+  void shouldKeepStepsIndependent() {
+    assertNoDependency(
+        (from, to) ->
+            STEPS.contains(module(from))
+                && STEPS.contains(module(to))
+                && !module(from).equals(module(to)));
+  }
+
+  @Test
+  void shouldUseAdaptersOnlyThroughTheirPorts() {
+    assertNoDependency(
+        (from, to) ->
+            to.getPackageName().matches(BASE + "\\w+\\.\\w+\\.(memory|redis|rabbit)")
+                && !layer(from).equals("app")
+                && !from.getPackage().equals(to.getPackage()));
+  }
+
+  @Test
+  void shouldKeepGatewayAndWorkerIndependentOfTheMessageStore() {
+    assertNoDependency(
+        (from, to) ->
+            Set.of("core.gateway", "core.worker", "core.intake").contains(module(from))
+                && to.getPackageName().equals(BASE + "core.store.postgres"));
+  }
+
+  @Test
+  void shouldHaveOneEntryClassPerFeature() {
+    Set<String> features =
+        CLASSES.stream()
+            .filter(type -> layer(type).equals("feature"))
+            .map(ArchitectureTest::module)
+            .collect(toSet());
+
+    assertThat(entryClasses().map(ArchitectureTest::module))
+        .containsExactlyInAnyOrderElementsOf(features);
+  }
+
+  @Test
+  void shouldDeclareDependenciesBetweenFeatures() {
+    for (JavaClass entry : entryClasses().toList()) {
+      Set<String> declared =
+          entry.tryGetAnnotationOfType(DependsOn.class).stream()
+              .flatMap(annotation -> Arrays.stream(annotation.value()))
+              .map(type -> module(CLASSES.get(type)))
+              .collect(toSet());
+      Set<String> used =
+          dependencies()
+              .filter(dependency -> module(dependency.getOriginClass()).equals(module(entry)))
+              .filter(dependency -> !dependency.getDescription().contains("has annotation member"))
+              .map(dependency -> module(target(dependency)))
+              .filter(module -> module.startsWith("feature.") && !module.equals(module(entry)))
+              .collect(toSet());
+
+      assertThat(declared).as("@DependsOn of " + entry.getSimpleName()).isEqualTo(used);
     }
-    assertThat(violations).isEmpty();
   }
 
   @Test
-  void shouldHaveARowForEveryPackage() {
-    Set<String> packages = new TreeSet<>();
-    ours().forEach(type -> packages.add(name(type)));
-    packages.remove("app");
-
-    assertThat(MAY_USE.keySet()).containsAll(packages);
+  void shouldNotUseTheRoutesOfAnotherFeature() {
+    assertNoDependency(
+        (from, to) ->
+            layer(to).equals("feature")
+                && outermost(to).isAssignableTo(Routes.class)
+                && !module(from).equals(module(to)));
   }
 
   @Test
-  void shouldUseEachLibraryInItsAdapterOnly() {
-    VENDORS.forEach(
-        (library, users) -> {
-          String[] allowed = users.stream().map(user -> BASE + user).toArray(String[]::new);
-          noClasses()
-              .that(resideInAnyPackage("io.kodama..").and(not(resideInAnyPackage(allowed))))
-              .should()
-              .dependOnClassesThat(resideInAnyPackage(library))
-              .check(CLASSES);
-        });
+  void shouldKeepSqlOutOfClassesThatHandleHttp() {
+    for (JavaClass type : CLASSES) {
+      Set<JavaClass> used =
+          type.getDirectDependenciesFromSelf().stream()
+              .map(ArchitectureTest::target)
+              .collect(toSet());
+      boolean usesSql =
+          used.stream()
+              .anyMatch(
+                  target ->
+                      target.getPackageName().equals("java.sql")
+                          || target.isEquivalentTo(Sql.class)
+                          || target.isEquivalentTo(Query.class));
+      boolean handlesHttp =
+          used.stream().anyMatch(target -> target.getPackageName().equals(BASE + "core.rest"));
+
+      assertThat(usesSql && handlesHttp).as(type.getName()).isFalse();
+    }
+  }
+
+  @Test
+  void shouldKeepPackagesSmall() {
+    Map<String, Long> sizes =
+        CLASSES.stream()
+            .filter(type -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
+            .collect(groupingBy(JavaClass::getPackageName, counting()));
+
+    assertThat(sizes)
+        .allSatisfy(
+            (name, size) -> assertThat(size).as(name).isLessThanOrEqualTo(MAX_CLASSES_PER_PACKAGE));
+  }
+
+  @Test
+  void shouldUseEachLibraryOnlyInItsPackages() {
+    LIBRARIES.forEach(
+        (library, users) ->
+            noClasses()
+                .that()
+                .resideOutsideOfPackages(
+                    users.stream().map(user -> BASE + user).toArray(String[]::new))
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(library))
+                .check(CLASSES));
   }
 
   @Test
   void shouldHaveNoCycles() {
     slices().matching("io.kodama.(**)").should().beFreeOfCycles().check(CLASSES);
+    slices().matching("io.kodama.feature.(*)..").should().beFreeOfCycles().check(CLASSES);
   }
 
   @Test
-  void shouldHaveNoMutableStatics() {
-    ArchRule rule =
-        fields()
-            .that()
-            .areStatic()
-            .and(
-                new DescribedPredicate<JavaField>("are written by people") {
-                  @Override
-                  public boolean test(JavaField field) {
-                    return !field.getModifiers().contains(JavaModifier.SYNTHETIC);
-                  }
-                })
-            .should()
-            .beFinal();
-    rule.check(CLASSES);
+  void shouldHaveNoMutableStaticFields() {
+    fields()
+        .that()
+        .areStatic()
+        .and()
+        .doNotHaveModifier(JavaModifier.SYNTHETIC)
+        .should()
+        .beFinal()
+        .check(CLASSES);
   }
 
-  private static Iterable<JavaClass> ours() {
-    return CLASSES.that(alwaysTrue());
-  }
-
-  private static String name(JavaClass type) {
-    return type.getPackageName().substring(BASE.length());
-  }
-
-  private static void row(String name, String... mayUse) {
-    MAY_USE.put(name, Set.of(mayUse));
-  }
-
-  private static String[] with(Set<String> some, String... more) {
-    Set<String> all = new TreeSet<>(some);
-    all.addAll(List.of(more));
-    return all.toArray(String[]::new);
-  }
-
-  /** Whatever comes from outside can only be an argument, never part of a statement. */
+  /** Input can only be a parameter of a statement, never part of its text. */
   @Test
-  void shouldSendNoSqlButWhatStandsInFiles() throws IOException {
+  void shouldSendOnlySqlFromFiles() {
     for (JavaClass type : CLASSES) {
       for (JavaMethodCall call : type.getMethodCallsFromSelf()) {
         JavaClass owner = call.getTargetOwner();
-        boolean takesText =
+        boolean executesText =
             owner.isAssignableTo(Statement.class)
                 && call.getTarget().getRawParameterTypes().stream()
                     .anyMatch(parameter -> parameter.isEquivalentTo(String.class))
                 && call.getName().matches("execute.*|addBatch");
-        boolean makesPlain =
+        boolean createsStatement =
             owner.isAssignableTo(Connection.class)
-                && call.getName().matches("createStatement|prepareCall|nativeSQL");
-        assertThat(takesText || makesPlain).as(call.getDescription()).isFalse();
-      }
-    }
+                && call.getName().matches("createStatement|prepareStatement|prepareCall|nativeSQL");
+        boolean parsesText = owner.isEquivalentTo(Sql.class) && call.getName().equals("parse");
 
-    Path store = Path.of("src", "main", "java", "io", "kodama", "store", "postgres");
-    try (Stream<Path> files = Files.list(store)) {
-      for (Path file : files.toList()) {
-        String code = Files.readString(file);
-        if (!file.endsWith("Sql.java")) {
-          assertThat(code)
-              .as("a statement is read from a file: " + file)
-              .doesNotContain("prepareS");
-        }
-        assertThat(Pattern.compile("Sql\\.of\\(([^)]*)\\)").matcher(code).results())
-            .as("the name of a statement is never put together: " + file)
-            .allMatch(call -> call.group(1).matches("\"[a-z_]+\",\\s*\"[a-z_]+\""));
+        assertThat(
+                executesText
+                    || ((createsStatement || parsesText) && !type.isEquivalentTo(Sql.class)))
+            .as(call.getDescription())
+            .isFalse();
       }
     }
+  }
+
+  private static void assertNoDependency(BiPredicate<JavaClass, JavaClass> forbidden) {
+    assertThat(
+            dependencies()
+                .filter(
+                    dependency -> forbidden.test(dependency.getOriginClass(), target(dependency)))
+                .map(Dependency::getDescription))
+        .isEmpty();
+  }
+
+  /** Returns the dependencies between the server's classes. */
+  private static Stream<Dependency> dependencies() {
+    return CLASSES.stream()
+        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+        .filter(dependency -> target(dependency).getPackageName().startsWith(BASE));
+  }
+
+  private static Stream<JavaClass> entryClasses() {
+    return CLASSES.stream()
+        .filter(type -> type.isAssignableTo(Feature.class) && !type.isInterface());
+  }
+
+  private static JavaClass target(Dependency dependency) {
+    return dependency.getTargetClass().getBaseComponentType();
+  }
+
+  private static JavaClass outermost(JavaClass type) {
+    return type.getEnclosingClass().map(ArchitectureTest::outermost).orElse(type);
+  }
+
+  private static String layer(JavaClass type) {
+    return module(type).replaceFirst("\\..*", "");
+  }
+
+  /** Returns the layer and the package directly below it, such as "feature.search". */
+  private static String module(JavaClass type) {
+    return type.getPackageName().substring(BASE.length()).replaceFirst("^(\\w+\\.\\w+)\\..*", "$1");
   }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Where an embedded server's own backups are kept. One thread at a time; blocks. */
-interface BackupPlace extends AutoCloseable {
+public interface BackupPlace extends AutoCloseable {
 
   /** One that is there. */
   record Kept(String name, Instant madeAt) {}

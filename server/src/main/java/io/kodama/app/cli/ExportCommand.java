@@ -53,7 +53,8 @@ final class ExportCommand extends OnInstallation {
 
   @Override
   int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
-    Exporter.Sum sum = Exports.run(installation, config, file, kind, rooms, person, this::tell);
+    Exporter.Sum sum =
+        Exports.run(installation.stores(), config, file, kind, rooms, person, this::tell);
     sum.omitted().forEach(out::println);
     out.printf("%s has %,d rooms with %,d messages%n", file, sum.rooms(), sum.messages());
     return 0;

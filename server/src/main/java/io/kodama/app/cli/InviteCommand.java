@@ -1,7 +1,7 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
-import io.kodama.core.feature.Stores;
+import io.kodama.core.api.CoreStores;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.user.UserStore.Credentials;
@@ -86,7 +86,7 @@ final class InviteCommand implements Runnable {
       if (uses != null) {
         require(uses, MOST_USES, "--uses");
       }
-      Stores stores = installation.stores();
+      CoreStores stores = installation.stores();
       UserId inviter =
           stores
               .users()
@@ -99,7 +99,7 @@ final class InviteCommand implements Runnable {
         rooms.add(channel(installation, channel, inviter));
       }
       Made made =
-          new Invitations(stores.invites(), installation.ids(), CLOCK)
+          new Invitations(new InviteStore(stores.database()), installation.ids(), CLOCK)
               .make(inviter, rooms, uses, Duration.ofDays(days), Actor.OPERATOR)
               .orElseThrow(
                   () ->
@@ -118,7 +118,7 @@ final class InviteCommand implements Runnable {
 
     private RoomId channel(Installation installation, String channel, UserId inviter)
         throws StartFailure {
-      Stores stores = installation.stores();
+      CoreStores stores = installation.stores();
       List<RoomId> named =
           stores.rooms().channels(channel, ALIKE).stream()
               .filter(room -> channel.equals(room.name()))

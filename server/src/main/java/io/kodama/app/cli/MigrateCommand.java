@@ -1,6 +1,6 @@
 package io.kodama.app.cli;
 
-import io.kodama.core.feature.Stores;
+import io.kodama.app.DatabaseStartup;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.StartFailure;
 import java.time.Duration;
@@ -36,7 +36,7 @@ final class MigrateCommand implements Callable<Integer> {
     if (config.db().isEmpty()) {
       throw new StartFailure("db.url: an embedded server looks after its own database");
     }
-    Stores.open(config.db().get(), PATIENCE, Stores.NO_IDS).close();
+    DatabaseStartup.open(config.db().get(), PATIENCE, DatabaseStartup.NO_IDS).close();
     line.getOut().println("The schema is up to date.");
     line.getOut().flush();
     return 0;

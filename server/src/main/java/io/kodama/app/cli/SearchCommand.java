@@ -1,6 +1,7 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
+import io.kodama.feature.search.PostgresSearchStore;
 import io.kodama.platform.config.Config;
 import java.io.PrintWriter;
 import java.util.Objects;
@@ -37,7 +38,7 @@ final class SearchCommand implements Runnable {
 
     @Override
     int work(Installation installation, Config config, PrintWriter out) {
-      installation.stores().search().renewIndexes();
+      new PostgresSearchStore(installation.stores().database()).renewIndexes();
       out.println("Every server builds its search index anew; people search on meanwhile.");
       return 0;
     }

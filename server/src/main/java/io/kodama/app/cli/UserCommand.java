@@ -1,13 +1,15 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
-import io.kodama.core.feature.Stores;
+import io.kodama.core.api.CoreStores;
 import io.kodama.core.store.Actor;
 import io.kodama.core.user.UserStore.Credentials;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.signin.Enrolment;
 import io.kodama.feature.signin.Enrolment.Outcome;
 import io.kodama.feature.signin.password.ResetCodes;
+import io.kodama.feature.signin.password.ResetStore;
+import io.kodama.feature.signin.twofactor.SecondStepStore;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.StartFailure;
 import java.io.IOException;
@@ -41,8 +43,8 @@ final class UserCommand implements Runnable {
         Objects.requireNonNull(spec).commandLine(), "Say what to do: create or reset.");
   }
 
-  private static String resetPath(Stores stores, User user) throws StartFailure {
-    return new ResetCodes(stores.resets(), CLOCK)
+  private static String resetPath(CoreStores stores, User user) throws StartFailure {
+    return new ResetCodes(new ResetStore(stores.database()), CLOCK)
         .make(user.userId(), Actor.OPERATOR)
         .map(made -> "/reset/" + made.code())
         .orElseThrow(() -> new StartFailure("the user was removed at this moment"));
@@ -86,9 +88,8 @@ final class UserCommand implements Runnable {
 
     @Override
     int work(Installation installation, Config config, PrintWriter out) throws StartFailure {
-      Stores stores = installation.stores();
-      Enrolment enrolment =
-          new Enrolment(stores.users(), stores.people(), installation.ids(), CLOCK);
+      CoreStores stores = installation.stores();
+      Enrolment enrolment = new Enrolment(stores.database(), installation.ids(), CLOCK);
       String password = passwordFile == null ? null : firstLine(passwordFile);
       return switch (enrolment.make(name, displayName, password, admin, Actor.OPERATOR)) {
         case Outcome.Made(User user) -> {
@@ -144,7 +145,8 @@ final class UserCommand implements Runnable {
               .map(Credentials::user)
               .orElseThrow(() -> new StartFailure("there is no user named " + name));
       if (secondStep) {
-        installation.stores().secondSteps().turnOff(user.userId(), Actor.OPERATOR, CLOCK.instant());
+        new SecondStepStore(installation.stores().database())
+            .turnOff(user.userId(), Actor.OPERATOR, CLOCK.instant());
       }
       out.println(link(config, resetPath(installation.stores(), user)));
       return 0;

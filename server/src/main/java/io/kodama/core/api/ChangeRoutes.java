@@ -10,6 +10,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.ChangePage;
 import io.kodama.core.store.ChangeStore;
 import io.kodama.core.store.ChangeStore.Change;
@@ -24,7 +25,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Editing, deleting and pinning, and what was changed since. */
-public final class ChangeRoutes {
+public final class ChangeRoutes implements Routes {
 
   /** One message. */
   public static final String MESSAGE = "/rooms/:room_id/messages/:seq";
@@ -39,6 +40,7 @@ public final class ChangeRoutes {
     this.access = access;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("PATCH", MESSAGE, WRITE, this::edit),

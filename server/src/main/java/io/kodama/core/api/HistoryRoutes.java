@@ -3,12 +3,12 @@ package io.kodama.core.api;
 import static io.kodama.core.rest.Permission.READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.app.ApiPorts;
 import io.kodama.core.protocol.PageSize;
 import io.kodama.core.rest.Answer;
 import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.ChangeStore;
 import io.kodama.core.store.MessagePage;
 import io.kodama.core.store.MessageStore;
@@ -23,20 +23,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What was written, read in pages and one by one. */
-public final class HistoryRoutes {
+public final class HistoryRoutes implements Routes {
 
   private final MessageStore messages;
   private final ChangeStore changes;
   private final RoomAccess access;
   private final ServerFacts facts;
 
-  public HistoryRoutes(ApiPorts ports, RoomAccess access, ServerFacts facts) {
-    this.messages = ports.messages();
-    this.changes = ports.changes();
+  public HistoryRoutes(CoreStores stores, RoomAccess access, ServerFacts facts) {
+    this.messages = stores.messages();
+    this.changes = stores.changes();
     this.access = access;
     this.facts = facts;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/rooms/:room_id/messages", READ, this::page),

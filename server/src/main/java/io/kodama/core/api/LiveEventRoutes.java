@@ -13,6 +13,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Json;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.MessageStore;
 import io.kodama.model.EventName;
 import io.kodama.model.RoomId;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Live events from the backend of an application. All of a call go out, in their order, or none.
  */
-public final class LiveEventRoutes {
+public final class LiveEventRoutes implements Routes {
 
   private static final int MOST = 1_000;
   private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -50,6 +51,7 @@ public final class LiveEventRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(Endpoint.of("POST", "/admin/events", ADMIN_MANAGE, this::publish));
   }

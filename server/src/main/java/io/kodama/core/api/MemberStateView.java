@@ -2,7 +2,6 @@ package io.kodama.core.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.room.MemberStateStore.MemberState;
-import io.kodama.feature.notifications.NotificationRoutes;
 import io.kodama.model.UserId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +11,7 @@ record MemberStateView(
     int unreadMentions,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MentionView> mentions,
     long unreadThreads,
-    NotificationRoutes.OfRoom notificationSettings) {
+    RoomNotificationsView notificationSettings) {
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record MentionView(long seq, @Nullable UserId userId, @Nullable Long threadSeq) {}
@@ -28,6 +27,6 @@ record MemberStateView(
                         new MentionView(mention.seq(), mention.userId(), mention.threadSeq()))
                 .toList(),
             state.unreadThreads(),
-            NotificationRoutes.OfRoom.of(state.notifications()));
+            RoomNotificationsView.of(state.notifications()));
   }
 }

@@ -5,12 +5,13 @@ import static io.kodama.core.rest.Permission.READ;
 import io.kodama.core.rest.Answer;
 import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.ChangeStore;
 import io.kodama.core.store.postgres.MentionStore;
 import java.util.List;
 
 /** Where the caller is named. */
-public final class MentionRoutes {
+public final class MentionRoutes implements Routes {
 
   private final MentionStore store;
   private final ChangeStore changes;
@@ -20,6 +21,7 @@ public final class MentionRoutes {
     this.changes = changes;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(Endpoint.of("GET", "/mentions", READ, this::list));
   }

@@ -9,6 +9,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Fields.ButtonFields;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.model.Button;
 import io.kodama.model.FileId;
@@ -21,7 +22,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Sending. */
-public final class MessageRoutes {
+public final class MessageRoutes implements Routes {
 
   private final Sending sending;
   private final ProfileStore profiles;
@@ -31,6 +32,7 @@ public final class MessageRoutes {
     this.profiles = profiles;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(Endpoint.of("POST", "/rooms/:room_id/messages", WRITE, this::send));
   }

@@ -4,11 +4,11 @@ import static io.kodama.core.rest.Permission.READ;
 import static io.kodama.core.rest.Permission.WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.app.ApiPorts;
 import io.kodama.core.rest.Answer;
 import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.ChangeStore;
 import io.kodama.core.store.ChangeStore.Change;
 import io.kodama.core.store.MessageStore;
@@ -23,7 +23,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reactions to messages, and who they are of. */
-public final class ReactionRoutes {
+public final class ReactionRoutes implements Routes {
 
   private static final String REACTIONS = ChangeRoutes.MESSAGE + "/reactions";
 
@@ -32,13 +32,14 @@ public final class ReactionRoutes {
   private final Changes changes;
   private final RoomAccess access;
 
-  public ReactionRoutes(ApiPorts ports, Changes changes, RoomAccess access) {
-    this.messages = ports.messages();
-    this.store = ports.changes();
+  public ReactionRoutes(CoreStores stores, Changes changes, RoomAccess access) {
+    this.messages = stores.messages();
+    this.store = stores.changes();
     this.changes = changes;
     this.access = access;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", REACTIONS, READ, this::list),

@@ -2,7 +2,6 @@ package io.kodama.core.api;
 
 import static io.kodama.core.rest.Permission.WRITE;
 
-import io.kodama.app.ApiPorts;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange.Topic;
 import io.kodama.core.rest.Answer;
@@ -10,6 +9,7 @@ import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.room.MemberStateStore;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Membership;
@@ -20,7 +20,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** How far the caller has read. */
-public final class ReadRoutes {
+public final class ReadRoutes implements Routes {
 
   private static final int MAX_SEQS = 200;
 
@@ -29,13 +29,14 @@ public final class ReadRoutes {
   private final RoomAccess access;
   private final Announcements announcements;
 
-  public ReadRoutes(ApiPorts ports, RoomAccess access, Announcements announcements) {
-    this.rooms = ports.rooms();
-    this.states = ports.memberStates();
+  public ReadRoutes(CoreStores stores, RoomAccess access, Announcements announcements) {
+    this.rooms = stores.rooms();
+    this.states = new MemberStateStore(stores.database());
     this.access = access;
     this.announcements = announcements;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("POST", "/rooms/:room_id/read", WRITE, this::read),

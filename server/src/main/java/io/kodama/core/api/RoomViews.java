@@ -2,7 +2,6 @@ package io.kodama.core.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.kodama.app.ApiPorts;
 import io.kodama.core.rest.Caller;
 import io.kodama.core.room.MemberStateStore;
 import io.kodama.core.room.MemberStateStore.MemberState;
@@ -41,12 +40,12 @@ public final class RoomViews {
   private final MessageStore messages;
   private final MemberStateStore states;
 
-  public RoomViews(ApiPorts ports) {
-    this.users = ports.users();
-    this.profiles = ports.profiles();
-    this.rooms = ports.rooms();
-    this.messages = ports.messages();
-    this.states = ports.memberStates();
+  public RoomViews(CoreStores stores) {
+    this.users = stores.users();
+    this.profiles = stores.profiles();
+    this.rooms = stores.rooms();
+    this.messages = stores.messages();
+    this.states = new MemberStateStore(stores.database());
   }
 
   /**

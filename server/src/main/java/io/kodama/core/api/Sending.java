@@ -1,6 +1,5 @@
 package io.kodama.core.api;
 
-import io.kodama.app.ApiPorts;
 import io.kodama.core.intake.Author;
 import io.kodama.core.intake.Intake;
 import io.kodama.core.intake.Line;
@@ -31,9 +30,9 @@ public final class Sending {
   private final Limits limits;
   private final Duration receiptWait;
 
-  public Sending(ApiPorts ports, Limits limits, Duration receiptTimeout) {
-    this.rooms = ports.rooms();
-    this.intake = ports.intake();
+  public Sending(RoomStore rooms, Intake intake, Limits limits, Duration receiptTimeout) {
+    this.rooms = rooms;
+    this.intake = intake;
     this.limits = limits;
     this.receiptWait = receiptTimeout.plusSeconds(1);
   }

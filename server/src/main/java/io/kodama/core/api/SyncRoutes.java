@@ -8,6 +8,7 @@ import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.room.CursorStore;
 import io.kodama.model.RoomId;
 import java.util.HashMap;
@@ -16,7 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** How far a device has got. */
-public final class SyncRoutes {
+public final class SyncRoutes implements Routes {
 
   private final CursorStore cursors;
 
@@ -24,6 +25,7 @@ public final class SyncRoutes {
     this.cursors = cursors;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/sync", READ, this::read),

@@ -4,7 +4,6 @@ import static io.kodama.core.rest.Permission.READ;
 import static io.kodama.core.rest.Permission.WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.app.ApiPorts;
 import io.kodama.core.delivery.StateChange.Topic;
 import io.kodama.core.protocol.PageSize;
 import io.kodama.core.rest.Answer;
@@ -13,6 +12,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Limits;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.ChangeStore;
 import io.kodama.core.store.postgres.ThreadStore;
 import io.kodama.core.store.postgres.ThreadStore.Followed;
@@ -24,7 +24,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The threads that the caller follows, and how far they are read. */
-public final class ThreadRoutes {
+public final class ThreadRoutes implements Routes {
 
   private final ThreadStore store;
   private final ChangeStore changes;
@@ -33,14 +33,15 @@ public final class ThreadRoutes {
   private final Announcements announcements;
 
   public ThreadRoutes(
-      ApiPorts ports, RoomAccess access, Limits limits, Announcements announcements) {
-    this.store = ports.threads();
-    this.changes = ports.changes();
+      CoreStores stores, RoomAccess access, Limits limits, Announcements announcements) {
+    this.store = new ThreadStore(stores.database());
+    this.changes = stores.changes();
     this.access = access;
     this.limits = limits;
     this.announcements = announcements;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/threads", READ, this::list),

@@ -2,12 +2,12 @@ package io.kodama.core.audit;
 
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Keyset;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -70,10 +70,10 @@ public final class AuditStore {
   }
 
   private static Entry entry(ResultSet row) throws SQLException {
-    Long user = Rows.longOrNull(row, 3);
+    Long user = SqlValues.longOrNull(row, 3);
     return new Entry(
         row.getLong(1),
-        Rows.instant(row, 2),
+        SqlValues.instant(row, 2),
         new Actor(user == null ? null : new UserId(user), row.getString(4), row.getString(7)),
         row.getString(5),
         row.getString(6),

@@ -4,10 +4,9 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.kodama.core.store.Credential;
+import io.kodama.core.store.Right;
 import io.kodama.core.store.Standing;
 import io.kodama.core.user.TokenStore;
-import io.kodama.core.user.TokenStore.Right;
-import io.kodama.feature.integrations.bots.Bots;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
 import java.text.ParseException;
@@ -17,6 +16,7 @@ import java.time.InstantSource;
 import java.util.Date;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -46,24 +46,28 @@ public final class AccessTokens {
   private final Signatures signatures;
   private final InstantSource clock;
   private final Revocations revocations;
-  private final @Nullable Bots bots;
+  private final List<TokenVerifier> verifiers = new CopyOnWriteArrayList<>();
 
   public AccessTokens(SigningKeys keys, Revocations revocations, InstantSource clock) {
-    this(keys, revocations, clock, null);
-  }
 
-  private AccessTokens(
-      SigningKeys keys, Revocations revocations, InstantSource clock, @Nullable Bots bots) {
     this.keys = keys;
     this.signatures = new Signatures(keys, JOSEObjectType.JWT);
     this.clock = clock;
     this.revocations = revocations;
-    this.bots = bots;
   }
 
-  /** The same, which takes the tokens of bots too. */
-  public AccessTokens with(Bots programs) {
-    return new AccessTokens(keys, revocations, clock, programs);
+  /** Verifies another kind of bearer token, such as bot tokens. */
+  public interface TokenVerifier {
+    /** Returns whether the token has this verifier's format. */
+    boolean handles(String token);
+
+    /** May block on the database. */
+    Verified verify(String token);
+  }
+
+  /** Also accepts the tokens of this verifier from now on. */
+  public void addVerifier(TokenVerifier verifier) {
+    verifiers.add(verifier);
   }
 
   /**
@@ -113,8 +117,10 @@ public final class AccessTokens {
     if (token.length() > MAX_CHARS) {
       return new Verified.Invalid(Reason.MALFORMED);
     }
-    if (bots != null && Bots.isToken(token)) {
-      return bots.verify(token);
+    for (TokenVerifier verifier : verifiers) {
+      if (verifier.handles(token)) {
+        return verifier.verify(token);
+      }
     }
     try {
       return read(signatures.verify(token));

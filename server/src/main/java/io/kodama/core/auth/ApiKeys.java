@@ -1,8 +1,8 @@
 package io.kodama.core.auth;
 
+import io.kodama.core.store.Right;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.user.TokenStore;
-import io.kodama.core.user.TokenStore.Right;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;

@@ -2,15 +2,11 @@ package io.kodama.core.auth;
 
 import io.kodama.core.store.Actor;
 import io.kodama.core.user.SettingsStore;
-import io.kodama.feature.signin.Admission;
 import io.kodama.platform.config.TeamChoices;
 import io.kodama.platform.config.TeamConfig;
-import io.kodama.platform.config.TeamConfig.Circle;
-import io.kodama.platform.config.TeamConfig.Registration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What holds for everybody on this server: what its files and environment say, else what
@@ -34,34 +30,6 @@ public final class TeamRules {
 
   public TeamConfig now() {
     return TeamConfig.DEFAULT.with(fixed.or(store.read()));
-  }
-
-  /**
-   * By what right somebody may come now. Nobody is kept from a server that has no administrator.
-   *
-   * @param invite the code of an invitation, if any; who proves an address has one too
-   */
-  public Admission admission(@Nullable String invite) {
-    return admission(invite, null);
-  }
-
-  /**
-   * The same for who has an account elsewhere.
-   *
-   * @param email an address of theirs that somebody else has verified, if any
-   */
-  public Admission admission(@Nullable String invite, @Nullable String email) {
-    TeamConfig now = now();
-    if (now.registration() == Registration.CLOSED) {
-      return new Admission.First();
-    }
-    if (invite != null) {
-      return new Admission.Invited(Secrets.hash(invite), now.invites() == Circle.ADMINS);
-    }
-    boolean open = now.emailDomains().isEmpty() || (email != null && now.admits(email));
-    return now.registration() == Registration.OPEN && open
-        ? new Admission.Open()
-        : new Admission.First();
   }
 
   /** What administrators cannot change, because files or environment say it. */

@@ -3,7 +3,7 @@ package io.kodama.core.gateway;
 import io.kodama.core.auth.AccessTokens.Verified;
 import io.kodama.core.presence.Presence.Session;
 import io.kodama.core.store.Credential;
-import io.kodama.core.user.TokenStore.Right;
+import io.kodama.core.store.Right;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
 import java.time.Instant;

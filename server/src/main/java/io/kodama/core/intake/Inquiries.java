@@ -6,7 +6,7 @@ import io.kodama.core.intake.Outcome.Reason;
 import io.kodama.core.intake.Outcome.Refused;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomHead;
-import io.kodama.feature.attachments.FileStore;
+import io.kodama.model.Attachment;
 import io.kodama.model.Mentions;
 import io.kodama.model.MessageKey;
 import io.kodama.model.Placement;
@@ -104,7 +104,7 @@ final class Inquiries {
               message.roomId(),
               message.userId(),
               submission.fileIds(),
-              clock.instant().minus(FileStore.WAITING))) {
+              clock.instant().minus(Attachment.MAX_UNATTACHED_AGE))) {
         return Reason.NO_SUCH_FILE;
       }
       return Mentions.mayNameAll(submission.content())

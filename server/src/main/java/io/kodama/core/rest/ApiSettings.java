@@ -1,6 +1,7 @@
 package io.kodama.core.rest;
 
-import io.kodama.feature.notifications.PushOffer;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.config.HttpConfig;
 import io.kodama.platform.config.Origins;
 import io.kodama.platform.config.Rate;
 import java.time.Duration;
@@ -21,7 +22,8 @@ import java.util.function.Predicate;
  * @param rooms rate of rooms a user may create
  * @param messages rate of messages a user may send over HTTP
  * @param eventBytes longest data of a live event
- * @param push how notifications can reach devices
+ * @param maxQueueDelay how far the store may lag behind before senders get 503
+ * @param linger see {@link EncodedAnswer#LINGER}
  */
 public record ApiSettings(
     int maxRequests,
@@ -35,4 +37,24 @@ public record ApiSettings(
     Rate rooms,
     Rate messages,
     int eventBytes,
-    PushOffer push) {}
+    Duration maxQueueDelay,
+    Duration linger) {
+
+  public static ApiSettings of(Config config) {
+    HttpConfig http = config.http();
+    return new ApiSettings(
+        http.maxRequests(),
+        http::trusts,
+        http.origins(),
+        http.publicUrl(),
+        http.basePath(),
+        config.ingest().receiptTimeout(),
+        config.auth().accessTtl(),
+        config.auth().login(),
+        config.auth().rooms(),
+        config.gateway().messages(),
+        config.live().dataBytes(),
+        config.gateway().maxQueueDelay(),
+        EncodedAnswer.LINGER);
+  }
+}

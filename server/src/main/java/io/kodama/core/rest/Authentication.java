@@ -6,8 +6,8 @@ import io.kodama.core.auth.ApiKeys;
 import io.kodama.core.rest.Problem.Code;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Credential.Holder;
+import io.kodama.core.store.Right;
 import io.kodama.core.store.Standing;
-import io.kodama.core.user.TokenStore.Right;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.UserId;
@@ -30,7 +30,7 @@ public final class Authentication {
   private final ApiKeys apiKeys;
   private final UserStore users;
 
-  Authentication(AccessTokens tokens, ApiKeys apiKeys, UserStore users) {
+  public Authentication(AccessTokens tokens, ApiKeys apiKeys, UserStore users) {
     this.tokens = tokens;
     this.apiKeys = apiKeys;
     this.users = users;

@@ -1,7 +1,7 @@
 package io.kodama.core.rest;
 
 import io.kodama.core.store.Credential;
-import io.kodama.core.user.TokenStore.Right;
+import io.kodama.core.store.Right;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
 import java.time.Instant;

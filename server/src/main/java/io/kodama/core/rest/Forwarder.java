@@ -1,7 +1,6 @@
 package io.kodama.core.rest;
 
 import io.kodama.core.rest.Answer.FilePart;
-import io.kodama.feature.attachments.FileDownloads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -80,6 +79,6 @@ final class Forwarder {
 
   private static Problem away(IOException cause) {
     LOG.atWarn().setCause(cause).log("a file cannot be read");
-    return FileDownloads.away();
+    return Problem.filesUnavailable();
   }
 }

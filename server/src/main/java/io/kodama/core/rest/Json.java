@@ -23,7 +23,6 @@ import io.kodama.core.protocol.ProfileJson;
 import io.kodama.core.protocol.Timestamps;
 import io.kodama.core.store.Profile;
 import io.kodama.core.store.RoomEvent;
-import io.kodama.feature.importexport.imports.ImportStore;
 import io.kodama.model.Attachment;
 import io.kodama.model.DeviceId;
 import io.kodama.model.EventsFrom;
@@ -110,7 +109,6 @@ public final class Json {
         .addSerializer(RoomType.class, new WordSerializer())
         .addSerializer(EventsFrom.class, new WordSerializer())
         .addSerializer(RoomEvent.Kind.class, new WordSerializer())
-        .addSerializer(ImportStore.State.class, new WordSerializer())
         .addSerializer(Instant.class, new InstantSerializer())
         .addSerializer(Message.class, new MessageSerializer(false))
         .addSerializer(FileId.class, ToStringSerializer.instance)
@@ -279,5 +277,10 @@ public final class Json {
         MessageJson.write(json, value);
       }
     }
+  }
+
+  /** Returns the JSON name of an enum constant. */
+  public static String wireName(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT);
   }
 }

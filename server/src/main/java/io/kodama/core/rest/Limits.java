@@ -26,7 +26,7 @@ public final class Limits {
   private final Rate rooms;
   private final Rate messages;
 
-  Limits(RateLimiter limiter, Rate login, Rate rooms, Rate messages) {
+  public Limits(RateLimiter limiter, Rate login, Rate rooms, Rate messages) {
     this.limiter = limiter;
     this.login = login;
     this.rooms = rooms;

@@ -12,7 +12,7 @@ public final class Links {
    * @param publicUrl where people reach the server; empty: where the caller did
    * @param basePath what stands before all paths there
    */
-  Links(Optional<String> publicUrl, String basePath) {
+  public Links(Optional<String> publicUrl, String basePath) {
     this.publicUrl = publicUrl;
     this.basePath = basePath;
   }

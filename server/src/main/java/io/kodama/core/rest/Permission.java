@@ -1,7 +1,6 @@
 package io.kodama.core.rest;
 
-import io.kodama.core.api.RoomAccess;
-import io.kodama.core.user.TokenStore.Right;
+import io.kodama.core.store.Right;
 import java.util.Set;
 
 /**

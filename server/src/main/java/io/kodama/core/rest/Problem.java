@@ -1,8 +1,6 @@
 package io.kodama.core.rest;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.feature.admin.SettingsRoutes;
-import io.kodama.feature.attachments.FileFigureStore.Held;
 import io.kodama.model.Message;
 import java.time.Duration;
 import java.util.Locale;
@@ -150,20 +148,18 @@ public final class Problem extends RuntimeException {
   }
 
   /** A file is more than the server or its sender may keep. */
-  public static Problem overQuota(Held.Full full) {
-    String whose =
-        switch (full.whose()) {
-          case SERVER -> "the files of this server";
-          case PERSON -> "your files";
-        };
-    return new Problem(
-        Code.OVER_QUOTA,
-        "%s may have %d bytes together, and %d are left"
-            .formatted(whose, full.quota(), full.left()),
-        null,
-        null,
-        null,
-        new Quota(SettingsRoutes.wire(full.whose()), full.quota(), full.left()));
+  public static Problem overQuota(String detail, Quota quota) {
+    return new Problem(Code.OVER_QUOTA, detail, null, null, null, quota);
+  }
+
+  /** The blob store cannot be read at the moment. */
+  public static Problem filesUnavailable() {
+    return busy("files cannot be read now", Duration.ofSeconds(10));
+  }
+
+  /** The caller's account was deleted after the token was issued. */
+  public static Problem userDeleted() {
+    return of(Code.UNAUTHENTICATED, "the user of this token is no more");
   }
 
   public static Problem busy(String detail, Duration retryAfter) {
@@ -227,5 +223,5 @@ public final class Problem extends RuntimeException {
    * @param bytes what may be kept
    * @param left how much of it is free
    */
-  record Quota(String of, long bytes, long left) {}
+  public record Quota(String of, long bytes, long left) {}
 }

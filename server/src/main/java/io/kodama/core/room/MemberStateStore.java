@@ -1,8 +1,6 @@
 package io.kodama.core.room;
 
 import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.feature.notifications.store.DeviceStore;
-import io.kodama.feature.notifications.store.DeviceStore.RoomWishes;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
@@ -77,7 +75,7 @@ public final class MemberStateStore {
     Long author = row.getObject(6, Long.class);
     return new Row(
         new RoomId(row.getLong(1)),
-        DeviceStore.roomWishes(row, 2),
+        RoomWishes.read(row, 2),
         row.getLong(4),
         seq == null
             ? null

@@ -3,11 +3,13 @@ package io.kodama.core.room;
 import io.kodama.core.store.RoomStore.Added;
 import io.kodama.core.store.RoomStore.Removed;
 import io.kodama.core.store.postgres.Rows;
+import io.kodama.core.user.UserStore;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -66,7 +68,7 @@ public final class MembershipChange {
     try (Query statement = PUT_MEMBER.on(connection)) {
       statement.set("room_id", room.value());
       statement.set("user_id", user.value());
-      statement.set("role", Rows.word(role));
+      statement.set("role", SqlValues.word(role));
       statement.set("now", now);
       statement.update();
     }
@@ -106,7 +108,7 @@ public final class MembershipChange {
       return Added.OWNS_IT;
     }
     try (Query statement = SET_ROLE.on(connection)) {
-      statement.set("role", Rows.word(role));
+      statement.set("role", SqlValues.word(role));
       statement.set("room_id", room.value());
       statement.set("user_id", user.value());
       statement.update();
@@ -119,14 +121,14 @@ public final class MembershipChange {
       statement.set("room_id", room.value());
       statement.set("user_id", user.value());
       return statement.one(
-          row -> new Place(Rows.role(row.getString(1)), Rows.instantOrNull(row, 2) != null));
+          row -> new Place(Rows.role(row.getString(1)), SqlValues.instantOrNull(row, 2) != null));
     }
   }
 
   private boolean userExists() throws SQLException {
     try (Query statement = USER_EXISTS.on(connection)) {
       statement.setLongs("user_ids", List.of(user), UserId::value);
-      return statement.one(Rows::user).filter(found -> !found.isFormer()).isPresent();
+      return statement.one(UserStore::readUser).filter(found -> !found.isFormer()).isPresent();
     }
   }
 

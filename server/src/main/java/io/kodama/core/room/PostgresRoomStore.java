@@ -21,6 +21,7 @@ import io.kodama.platform.db.Query;
 import io.kodama.platform.db.SearchKey;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.db.UnknownCursorException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -214,7 +215,7 @@ public final class PostgresRoomStore implements RoomStore {
             unread(row, 10, PEER + 1),
             empty ? null : Rows.changedMessage(row, 10),
             directPeer),
-        Rows.instant(row, 11),
+        SqlValues.instant(row, 11),
         row.getLong(PEER + 2));
   }
 
@@ -297,7 +298,7 @@ public final class PostgresRoomStore implements RoomStore {
                             row.getString(2),
                             row.getString(3),
                             Rows.role(row.getString(4)),
-                            Rows.instant(row, 5),
+                            SqlValues.instant(row, 5),
                             row.getLong(6)));
               }
             });
@@ -332,7 +333,7 @@ public final class PostgresRoomStore implements RoomStore {
                     new Departure(
                         new RoomId(row.getLong(1)),
                         new UserId(row.getLong(2)),
-                        Rows.instant(row, 3)));
+                        SqlValues.instant(row, 3)));
           }
         });
   }
@@ -344,7 +345,7 @@ public final class PostgresRoomStore implements RoomStore {
         connection -> {
           try (Query statement = RENAME.on(connection)) {
             statement.set("name", name);
-            statement.set("name_key", Rows.key(name));
+            statement.set("name_key", SqlValues.key(name));
             statement.set("search_key", SearchKey.of(name));
             statement.set("room_id", room.value());
             if (statement.update() > 0) {
@@ -380,7 +381,8 @@ public final class PostgresRoomStore implements RoomStore {
       statement.set("room_id", room.value());
       List<UserId> members = new ArrayList<>();
       statement.all(
-          row -> Rows.instantOrNull(row, 2) == null && members.add(new UserId(row.getLong(1))));
+          row ->
+              SqlValues.instantOrNull(row, 2) == null && members.add(new UserId(row.getLong(1))));
       return members;
     }
   }

@@ -11,6 +11,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.SearchKey;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -150,12 +151,12 @@ final class RoomCreation {
   private Set<RoomId> insertRooms(List<Plan> plans) throws SQLException {
     try (Query statement = INSERT_ROOMS.on(connection)) {
       statement.setLongs("room_ids", plans, plan -> plan.id().value());
-      statement.setTexts("types", plans, p -> Rows.word(p.wanted().type()));
+      statement.setTexts("types", plans, p -> SqlValues.word(p.wanted().type()));
       statement.setTexts("names", plans, plan -> plan.wanted().name());
       statement.setTexts(
           "name_keys",
           plans,
-          plan -> plan.wanted().name() == null ? null : Rows.key(plan.wanted().name()));
+          plan -> plan.wanted().name() == null ? null : SqlValues.key(plan.wanted().name()));
       statement.setTexts(
           "search_keys",
           plans,
@@ -180,7 +181,7 @@ final class RoomCreation {
     try (Query statement = INSERT_MEMBERS.on(connection)) {
       statement.setLongs("room_ids", members, member -> member.room().value());
       statement.setLongs("user_ids", members, member -> member.user().value());
-      statement.setTexts("roles", members, member -> Rows.word(member.role()));
+      statement.setTexts("roles", members, member -> SqlValues.word(member.role()));
       statement.setTimes("now", members, NewMember::now);
       statement.update();
     }

@@ -2,11 +2,11 @@ package io.kodama.core.room;
 
 import io.kodama.core.store.RoomEvent;
 import io.kodama.core.store.RoomEvent.Kind;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -47,7 +47,7 @@ final class RoomEvents {
   private void add(Kind kind, UserId user, UserId by, @Nullable String name, Instant now)
       throws SQLException {
     try (Query statement = ADD.on(connection)) {
-      statement.set("kind", Rows.word(kind));
+      statement.set("kind", SqlValues.word(kind));
       statement.set("user_id", user.value());
       statement.set("by_user_id", by.value());
       statement.set("name", name);
@@ -79,6 +79,6 @@ final class RoomEvents {
         new UserId(row.getLong(4)),
         byUser,
         row.getString(6),
-        Rows.instant(row, 7));
+        SqlValues.instant(row, 7));
   }
 }

@@ -1,6 +1,5 @@
 package io.kodama.core.store;
 
-import io.kodama.core.user.TokenStore.Right;
 import io.kodama.model.UserId;
 import java.time.Instant;
 import java.util.Set;

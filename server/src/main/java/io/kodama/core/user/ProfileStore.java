@@ -9,6 +9,7 @@ import io.kodama.core.user.UserStore.User;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -75,7 +76,7 @@ public final class ProfileStore {
     String text = row.getString(9);
     return emoji == null && text == null
         ? null
-        : new Status(emoji, text, Rows.instantOrNull(row, 10));
+        : new Status(emoji, text, SqlValues.instantOrNull(row, 10));
   }
 
   private static @Nullable WorkingHours hours(ResultSet row) throws SQLException {
@@ -242,7 +243,7 @@ public final class ProfileStore {
             statement.set("millis", time.toMillis());
             statement.set("limit", MOST_SHOWN);
             return statement.all(
-                row -> new Shown(new UserId(row.getLong(1)), Rows.instant(row, 2)));
+                row -> new Shown(new UserId(row.getLong(1)), SqlValues.instant(row, 2)));
           }
         });
   }

@@ -1,13 +1,13 @@
 package io.kodama.core.user;
 
 import io.kodama.core.store.TokenHash;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.TokenStore.Exchange;
 import io.kodama.core.user.TokenStore.Rotation;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -74,7 +74,7 @@ final class RefreshRotation {
     }
     try (Query statement = LAST_REFRESH.on(connection)) {
       statement.set("family_id", family);
-      return statement.one(row -> Rows.instant(row, 1)).filter(usedAt::equals).isPresent();
+      return statement.one(row -> SqlValues.instant(row, 1)).filter(usedAt::equals).isPresent();
     }
   }
 
@@ -95,11 +95,11 @@ final class RefreshRotation {
           row ->
               new Locked(
                   row.getLong(1),
-                  Rows.instant(row, 2),
-                  Rows.instantOrNull(row, 3),
+                  SqlValues.instant(row, 2),
+                  SqlValues.instantOrNull(row, 3),
                   new UserId(row.getLong(4)),
                   new DeviceId(row.getString(5)),
-                  Rows.instantOrNull(row, 6) != null));
+                  SqlValues.instantOrNull(row, 6) != null));
     }
   }
 

@@ -4,13 +4,13 @@ import io.kodama.core.audit.AuditLog;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.platform.config.TeamChoices;
 import io.kodama.platform.config.TeamConfig.Circle;
 import io.kodama.platform.config.TeamConfig.Registration;
 import io.kodama.platform.config.TeamConfig.RuledBy;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -75,13 +75,13 @@ public final class SettingsStore {
         word(row.getString(2)).map(Registration::valueOf),
         word(row.getString(3)).map(Circle::valueOf),
         word(row.getString(4)).map(Circle::valueOf),
-        Optional.ofNullable(Rows.longOrNull(row, 5)).map(Duration::ofSeconds),
-        Optional.ofNullable(Rows.longOrNull(row, 6)),
-        Optional.ofNullable(Rows.longOrNull(row, 7)).map(Math::toIntExact),
+        Optional.ofNullable(SqlValues.longOrNull(row, 5)).map(Duration::ofSeconds),
+        Optional.ofNullable(SqlValues.longOrNull(row, 6)),
+        Optional.ofNullable(SqlValues.longOrNull(row, 7)).map(Math::toIntExact),
         word(row.getString(8)).map(RuledBy::valueOf),
         domains(row.getArray(9)),
-        Optional.ofNullable(Rows.longOrNull(row, 10)),
-        Optional.ofNullable(Rows.longOrNull(row, 11)));
+        Optional.ofNullable(SqlValues.longOrNull(row, 10)),
+        Optional.ofNullable(SqlValues.longOrNull(row, 11)));
   }
 
   private static Optional<List<String>> domains(@Nullable Array domains) throws SQLException {
@@ -101,15 +101,15 @@ public final class SettingsStore {
   private static void write(Connection connection, TeamChoices choices) throws SQLException {
     try (Query statement = SET.on(connection)) {
       statement.set("name", choices.name().orElse(null));
-      statement.set("registration", choices.registration().map(Rows::word).orElse(null));
-      statement.set("invites", choices.invites().map(Rows::word).orElse(null));
-      statement.set("emoji", choices.emoji().map(Rows::word).orElse(null));
+      statement.set("registration", choices.registration().map(SqlValues::word).orElse(null));
+      statement.set("invites", choices.invites().map(SqlValues::word).orElse(null));
+      statement.set("emoji", choices.emoji().map(SqlValues::word).orElse(null));
       statement.setOrNull(
           "edit_window_s", choices.editWindow().map(Duration::toSeconds).orElse(null));
       statement.setOrNull("max_file_size", choices.maxFileSize().orElse(null));
       statement.setOrNull(
           "retention_days", choices.retentionDays().map(Integer::longValue).orElse(null));
-      statement.set("room_retention", choices.roomRetention().map(Rows::word).orElse(null));
+      statement.set("room_retention", choices.roomRetention().map(SqlValues::word).orElse(null));
       statement.setOrNull("file_quota", choices.fileQuota().orElse(null));
       statement.setOrNull("file_quota_per_person", choices.fileQuotaPerPerson().orElse(null));
       Optional<List<String>> domains = choices.emailDomains();

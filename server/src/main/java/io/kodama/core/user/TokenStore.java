@@ -3,6 +3,7 @@ package io.kodama.core.user;
 import io.kodama.core.audit.AuditLog;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.Right;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.PostgresDatabase;
 import io.kodama.core.store.postgres.Rows;
@@ -10,13 +11,12 @@ import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
-import java.sql.Array;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -103,8 +103,8 @@ public final class TokenStore {
                         new DeviceId(row.getString(2)),
                         row.getString(3),
                         row.getString(4),
-                        Rows.instant(row, 5),
-                        Rows.instant(row, 6)));
+                        SqlValues.instant(row, 5),
+                        SqlValues.instant(row, 6)));
           }
         });
   }
@@ -154,7 +154,7 @@ public final class TokenStore {
         what,
         connection -> {
           try (Query statement = sql.on(connection)) {
-            statement.set("username", Rows.key(username));
+            statement.set("username", SqlValues.key(username));
             statement.set("place", where);
             return statement.one(row -> row.getBoolean(1)).orElseThrow();
           }
@@ -168,7 +168,8 @@ public final class TokenStore {
         connection -> {
           try (Query statement = REVOKED_SINCE.on(connection)) {
             statement.set("time", time);
-            return statement.all(row -> new RevokedSignIn(row.getLong(1), Rows.instant(row, 2)));
+            return statement.all(
+                row -> new RevokedSignIn(row.getLong(1), SqlValues.instant(row, 2)));
           }
         });
   }
@@ -223,27 +224,13 @@ public final class TokenStore {
     return new ApiKey(
         row.getLong(5),
         row.getString(1),
-        rights(row.getArray(2)),
-        Rows.instant(row, 3),
-        Optional.ofNullable(Rows.instantOrNull(row, 4)));
+        Rows.rights(row.getArray(2)),
+        SqlValues.instant(row, 3),
+        Optional.ofNullable(SqlValues.instantOrNull(row, 4)));
   }
 
   private static String word(Right right) {
     return right.name().toLowerCase(Locale.ROOT);
-  }
-
-  /**
-   * @param words null for a key that was made before there were rights
-   */
-  public static Set<Right> rights(@Nullable Array words) throws SQLException {
-    if (words == null) {
-      return EnumSet.allOf(Right.class);
-    }
-    Set<Right> rights = EnumSet.noneOf(Right.class);
-    for (String word : (String[]) words.getArray()) {
-      rights.add(Right.valueOf(word.toUpperCase(Locale.ROOT)));
-    }
-    return rights;
   }
 
   public List<ApiKey> apiKeys() {
@@ -277,16 +264,6 @@ public final class TokenStore {
       statement.set(parameter, text);
       return statement.update() > 0;
     }
-  }
-
-  /** What an API key may do. */
-  public enum Right {
-    /** Whatever only reads. */
-    READ,
-    /** What people do, in their name. */
-    WRITE,
-    /** What administrators do. */
-    MANAGE
   }
 
   /**

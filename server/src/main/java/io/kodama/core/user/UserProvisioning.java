@@ -2,7 +2,6 @@ package io.kodama.core.user;
 
 import io.kodama.core.audit.AuditLog;
 import io.kodama.core.audit.AuditStore.Action;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.ExternalIdStore.Kind;
 import io.kodama.core.user.Provisioning.Reason;
 import io.kodama.core.user.Provisioning.Request;
@@ -11,6 +10,7 @@ import io.kodama.core.user.UserStore.User;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
@@ -58,7 +58,7 @@ final class UserProvisioning {
     for (Request request : requests) {
       User user = byExternalId.get(request.externalId());
       if (user == null) {
-        user = Objects.requireNonNull(byName.get(Rows.key(request.user().username())));
+        user = Objects.requireNonNull(byName.get(SqlValues.key(request.user().username())));
         Reason conflict = claim(request, user);
         if (conflict != null) {
           connection.rollback(start);
@@ -95,7 +95,7 @@ final class UserProvisioning {
     Map<String, NewUser> byKey = new TreeMap<>(); // one order, so two calls cannot deadlock
     for (Request request : requests) {
       if (request.externalId() == null || seen.add(request.externalId())) {
-        byKey.putIfAbsent(Rows.key(request.user().username()), request.user());
+        byKey.putIfAbsent(SqlValues.key(request.user().username()), request.user());
       }
     }
     if (byKey.isEmpty()) {

@@ -5,22 +5,17 @@ import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Standing;
-import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.store.postgres.PostgresDatabase;
 import io.kodama.core.store.postgres.Rows;
-import io.kodama.feature.invitations.InviteUse;
-import io.kodama.feature.signin.Admission;
-import io.kodama.feature.signin.oidc.IdentityStore;
-import io.kodama.feature.signin.oidc.IdentityStore.NewIdentity;
-import io.kodama.feature.signin.passkey.PasskeyStore;
 import io.kodama.feature.signin.session.CredentialStore;
-import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.SearchKey;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
@@ -40,10 +35,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UserStore {
 
-  private static final Sql LOCK_FIRST = Sql.of("users", "lock_first_user");
-  private static final Sql IS_UNCLAIMED = Sql.of("users", "is_unclaimed");
   private static final Sql INSERT = Sql.of("users", "insert_user");
-  private static final Sql SET_EMAIL = Sql.of("users", "set_email");
+
   private static final Sql INSERT_ALL = Sql.of("users", "insert_users");
   private static final Sql BY_NAMES = Sql.of("users", "users_by_names");
   private static final Sql BY_IDS = Sql.of("users", "users_by_ids");
@@ -66,118 +59,19 @@ public final class UserStore {
     this.database = database;
   }
 
-  /**
-   * The same for somebody who signs in through a provider.
-   *
-   * @param identity null for none
-   */
-  public Admission.Outcome create(
-      NewUser user, @Nullable NewIdentity identity, Admission admission, Actor by) {
-    return database.transact(
-        "create user",
-        connection -> {
-          try (Query statement = LOCK_FIRST.on(connection)) {
-            statement.run();
-          }
-          if (identity != null
-              && IdentityStore.find(connection, identity.issuer(), identity.subject())
-                  .isPresent()) {
-            return new Admission.Outcome.IdentityTaken();
-          }
-          return switch (admission) {
-            case Admission.Open() -> created(connection, user, identity, by, null);
-            case Admission.First() ->
-                isUnclaimed(connection)
-                    ? created(connection, user, identity, by, null)
-                    : new Admission.Outcome.NotAdmitted();
-            case Admission.Invited(TokenHash code, boolean adminsOnly) -> {
-              Optional<InviteUse> invite =
-                  InviteUse.lock(connection, code, user.now())
-                      .filter(found -> found.admits(adminsOnly));
-              yield invite.isPresent()
-                  ? created(connection, user, identity, by, invite.get())
-                  : new Admission.Outcome.NotAdmitted();
-            }
-          };
-        });
-  }
-
-  private static Admission.Outcome created(
-      Connection connection,
-      NewUser user,
-      @Nullable NewIdentity identity,
-      Actor by,
-      @Nullable InviteUse invite)
-      throws SQLException {
-    Optional<User> created = insert(connection, user, identity != null);
-    if (created.isEmpty()) {
-      return new Admission.Outcome.NameTaken();
-    }
-    if (identity != null
-        && !IdentityStore.insert(connection, user.userId(), identity, user.now())) {
-      throw new IllegalStateException("linked to somebody else at this moment; try again");
-    }
-    if (user.passkey() != null
-        && !PasskeyStore.insert(connection, user.userId(), user.passkey(), user.now())) {
-      throw new IllegalStateException("this passkey is somebody else's");
-    }
-    List<RoomId> rooms = List.of();
-    if (invite != null) {
-      rooms = invite.join(user.userId(), user.now());
-      invite.count(user.userId());
-      if (invite.email() != null) {
-        try (Query statement = SET_EMAIL.on(connection)) {
-          statement.set("email", invite.email());
-          statement.set("user_id", user.userId().value());
-          statement.update();
-        }
-      }
-    }
-    new AuditLog(connection, by, user.now())
-        .add(
-            Action.USER_REGISTERED,
-            user.userId().toString(),
-            invite == null ? null : "invitation " + invite.id());
-    return new Admission.Outcome.Created(created.get(), rooms);
-  }
-
-  private static boolean isUnclaimed(Connection connection) throws SQLException {
-    try (Query statement = IS_UNCLAIMED.on(connection)) {
-      return statement.one(row -> row.getBoolean(1)).orElseThrow();
-    }
-  }
-
-  /** Whether that right is one now. */
-  public boolean admits(Admission admission, Instant now) {
-    return switch (admission) {
-      case Admission.Open() -> true;
-      case Admission.First() ->
-          database.autocommit(
-              "see whether somebody administers the server", UserStore::isUnclaimed);
-      case Admission.Invited(TokenHash code, boolean adminsOnly) ->
-          database.autocommit(
-              "see whether an invitation is good",
-              connection ->
-                  InviteUse.find(connection, code, now)
-                      .filter(invite -> invite.admits(adminsOnly))
-                      .isPresent());
-    };
-  }
-
-  public static Optional<User> insert(Connection connection, NewUser user, boolean hasIdentity)
-      throws SQLException {
+  public static Optional<User> insert(
+      Connection connection, NewUser user, boolean hasOtherSignInMethod) throws SQLException {
     try (Query statement = INSERT.on(connection)) {
       statement.set("user_id", user.userId().value());
       statement.set("username", user.username());
-      statement.set("username_key", Rows.key(user.username()));
+      statement.set("username_key", SqlValues.key(user.username()));
       statement.set("display_name", user.displayName());
-      statement.set("display_key", Rows.key(user.displayName()));
+      statement.set("display_key", SqlValues.key(user.displayName()));
       statement.set("search_key", SearchKey.of(user.displayName(), user.username()));
       statement.set("password_hash", user.passwordHash());
-      statement.set(
-          "may_be_admin", user.passwordHash() != null || user.passkey() != null || hasIdentity);
+      statement.set("may_be_admin", user.passwordHash() != null || hasOtherSignInMethod);
       statement.set("now", user.now());
-      return statement.one(Rows::user);
+      return statement.one(UserStore::readUser);
     }
   }
 
@@ -188,12 +82,12 @@ public final class UserStore {
     }
     // In the order of names: two calls that make the same users cannot deadlock.
     Map<String, NewUser> byKey = new TreeMap<>();
-    users.forEach(user -> byKey.putIfAbsent(Rows.key(user.username()), user));
+    users.forEach(user -> byKey.putIfAbsent(SqlValues.key(user.username()), user));
     Map<String, User> created =
         database.transact(
             "create " + users.size() + " users", connection -> insertAll(connection, byKey));
     return users.stream()
-        .map(user -> Objects.requireNonNull(created.get(Rows.key(user.username()))))
+        .map(user -> Objects.requireNonNull(created.get(SqlValues.key(user.username()))))
         .toList();
   }
 
@@ -220,16 +114,16 @@ public final class UserStore {
       statement.set("now", users.iterator().next().now());
       statement.setLongs("user_ids", users, u -> u.userId().value());
       statement.setTexts("usernames", users, NewUser::username);
-      statement.setTexts("username_keys", users, u -> Rows.key(u.username()));
+      statement.setTexts("username_keys", users, u -> SqlValues.key(u.username()));
       statement.setTexts("display_names", users, NewUser::displayName);
-      statement.setTexts("display_keys", users, u -> Rows.key(u.displayName()));
+      statement.setTexts("display_keys", users, u -> SqlValues.key(u.displayName()));
       statement.setTexts("search_keys", users, u -> SearchKey.of(u.displayName(), u.username()));
       statement.update();
     }
     try (Query statement = BY_NAMES.on(connection)) {
       statement.setTexts("username_keys", byKey.keySet(), name -> name);
       Map<String, User> found = new HashMap<>();
-      statement.all(row -> found.put(row.getString(6), Rows.user(row)));
+      statement.all(row -> found.put(row.getString(6), UserStore.readUser(row)));
       return found;
     }
   }
@@ -245,7 +139,7 @@ public final class UserStore {
   static List<User> findAll(Connection connection, Collection<UserId> ids) throws SQLException {
     try (Query statement = BY_IDS.on(connection)) {
       statement.setLongs("user_ids", ids, UserId::value);
-      return statement.all(Rows::user);
+      return statement.all(UserStore::readUser);
     }
   }
 
@@ -254,9 +148,9 @@ public final class UserStore {
         "find credentials",
         connection -> {
           try (Query statement = CREDENTIALS.on(connection)) {
-            statement.set("username", Rows.key(username));
+            statement.set("username", SqlValues.key(username));
             return statement.one(
-                row -> new Credentials(Rows.user(row), row.getString(6), row.getLong(7)));
+                row -> new Credentials(UserStore.readUser(row), row.getString(6), row.getLong(7)));
           }
         });
   }
@@ -273,10 +167,10 @@ public final class UserStore {
             "search users",
             connection -> {
               try (Query statement = BEGINNING.on(connection)) {
-                statement.set("prefix", part.isEmpty() ? "" : Rows.key(text));
+                statement.set("prefix", part.isEmpty() ? "" : SqlValues.key(text));
                 statement.set("beginning", part.isEmpty() ? null : "\n" + part);
                 statement.set("limit", limit);
-                return statement.all(Rows::user);
+                return statement.all(UserStore::readUser);
               }
             });
     if (beginning.size() == limit || part.isEmpty()) {
@@ -289,7 +183,7 @@ public final class UserStore {
               try (Query statement = CONTAINING.on(connection)) {
                 statement.set("part", part);
                 statement.set("limit", limit);
-                return statement.all(Rows::user);
+                return statement.all(UserStore::readUser);
               }
             });
     return Stream.concat(beginning.stream(), containing.stream()).distinct().limit(limit).toList();
@@ -312,11 +206,11 @@ public final class UserStore {
     }
     try (Query statement = RENAME.on(connection)) {
       statement.set("display_name", displayName);
-      statement.set("display_key", Rows.key(displayName));
+      statement.set("display_key", SqlValues.key(displayName));
       statement.set(
           "search_key", SearchKey.of(displayName, user.get().username(), reading.orElse("")));
       statement.set("user_id", id.value());
-      return statement.one(Rows::user);
+      return statement.one(UserStore::readUser);
     }
   }
 
@@ -408,8 +302,8 @@ public final class UserStore {
         "find users switched off",
         connection -> {
           try (Query statement = SWITCHED_OFF.on(connection)) {
-            statement.setTexts("username_keys", usernames, Rows::key);
-            return statement.all(Rows::user);
+            statement.setTexts("username_keys", usernames, SqlValues::key);
+            return statement.all(UserStore::readUser);
           }
         });
   }
@@ -437,13 +331,13 @@ public final class UserStore {
     Set<String> keys = found.stream().map(Named::key).collect(Collectors.toSet());
     return new NewAdmins(
         found.stream().filter(one -> !one.before()).map(Named::username).toList(),
-        usernames.stream().filter(name -> !keys.contains(Rows.key(name))).toList());
+        usernames.stream().filter(name -> !keys.contains(SqlValues.key(name))).toList());
   }
 
   private static List<Named> makeAdmins(Connection connection, Collection<String> usernames)
       throws SQLException {
     try (Query statement = MAKE_ADMINS.on(connection)) {
-      statement.setTexts("username_keys", usernames, Rows::key);
+      statement.setTexts("username_keys", usernames, SqlValues::key);
       return statement.all(
           row ->
               new Named(
@@ -452,22 +346,6 @@ public final class UserStore {
                   row.getString(2),
                   row.getBoolean(3)));
     }
-  }
-
-  /**
-   * Creates a user; the first one on an empty server becomes its administrator, and so does the
-   * next one where {@link #switchOff} left none. Nothing when the name is taken.
-   */
-  public Optional<User> create(NewUser user) {
-    return create(user, new Admission.Open(), new Actor(user.userId(), null, ""))
-            instanceof Admission.Outcome.Created(User created, _)
-        ? Optional.of(created)
-        : Optional.empty();
-  }
-
-  /** The same for somebody who needs a right to come. A refusal changes nothing. */
-  public Admission.Outcome create(NewUser user, Admission admission, Actor by) {
-    return create(user, null, admission, by);
   }
 
   /**
@@ -492,29 +370,30 @@ public final class UserStore {
   /**
    * @param passwordHash null for a user who cannot sign in with a password (made by an
    *     application's backend, or with a passkey)
-   * @param passkey null for none
    */
   public record NewUser(
       UserId userId,
       String username,
       String displayName,
       @Nullable String passwordHash,
-      Instant now,
-      PasskeyStore.@Nullable NewPasskey passkey) {
-
-    /** Without a passkey. */
-    public NewUser(
-        UserId userId,
-        String username,
-        String displayName,
-        @Nullable String passwordHash,
-        Instant now) {
-      this(userId, username, displayName, passwordHash, now, null);
-    }
-  }
+      Instant now) {}
 
   /**
    * @param epoch the {@link Standing#epoch} that belongs to this password hash
    */
   public record Credentials(User user, @Nullable String passwordHash, long epoch) {}
+
+  public static User readUser(ResultSet row) throws SQLException {
+    return readUser(row, 0);
+  }
+
+  /** A user whose five columns begin after so many others. */
+  public static User readUser(ResultSet row, int offset) throws SQLException {
+    return new User(
+        new UserId(row.getLong(offset + 1)),
+        row.getString(offset + 2),
+        row.getString(offset + 3),
+        row.getBoolean(offset + 4),
+        SqlValues.instant(row, offset + 5));
+  }
 }

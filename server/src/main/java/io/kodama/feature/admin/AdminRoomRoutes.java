@@ -9,6 +9,7 @@ import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Created;
 import io.kodama.core.store.RoomStore.NewRoom;
@@ -35,7 +36,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Rooms in bulk, for the backend of an application. All of a call are made, or none. */
-public final class AdminRoomRoutes {
+public final class AdminRoomRoutes implements Routes {
 
   private static final int MAX_ROOMS = 1_000;
   private static final int MAX_MEMBERS = 100_000;
@@ -65,6 +66,7 @@ public final class AdminRoomRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(Endpoint.of("POST", "/admin/rooms", ADMIN_MANAGE, this::create));
   }

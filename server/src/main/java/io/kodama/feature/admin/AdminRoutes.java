@@ -7,6 +7,7 @@ import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.user.UserStore;
 import io.kodama.feature.signin.AccountLog;
 import io.kodama.feature.signin.session.CredentialRegistry;
@@ -19,7 +20,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Issues access tokens in bulk and appoints administrators. */
-public final class AdminRoutes {
+public final class AdminRoutes implements Routes {
 
   /** Most users or tokens in one call. */
   static final int MAX_USERS = 10_000;
@@ -40,6 +41,7 @@ public final class AdminRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("POST", "/admin/tokens", ADMIN_MANAGE, this::issueTokens),

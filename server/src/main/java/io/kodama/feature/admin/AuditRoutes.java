@@ -11,6 +11,7 @@ import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.model.Times;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
@@ -19,7 +20,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What administrators did, who came and who was refused. */
-public final class AuditRoutes {
+public final class AuditRoutes implements Routes {
 
   private final AuditStore audit;
 
@@ -27,6 +28,7 @@ public final class AuditRoutes {
     this.audit = audit;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(Endpoint.of("GET", "/admin/audit", ADMIN_READ, this::page));
   }

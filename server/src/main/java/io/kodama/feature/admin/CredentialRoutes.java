@@ -8,7 +8,8 @@ import io.kodama.core.rest.Answer;
 import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Problem;
-import io.kodama.feature.integrations.incoming.WebhookRoutes;
+import io.kodama.core.rest.Routes;
+import io.kodama.feature.integrations.incoming.WebhookWriters;
 import io.kodama.feature.integrations.outgoing.ListenerStore;
 import io.kodama.feature.signin.session.CredentialRegistry;
 import io.kodama.feature.signin.session.CredentialStore.Entry;
@@ -24,18 +25,18 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Lets administrators list and revoke the long-lived credentials of a user. */
-public final class CredentialRoutes {
+public final class CredentialRoutes implements Routes {
 
   private static final String ALL = "/admin/users/:user_id/credentials";
 
   private final CredentialRegistry credentials;
-  private final WebhookRoutes incomingWebhooks;
+  private final WebhookWriters incomingWebhooks;
   private final ListenerStore outgoingWebhooks;
   private final InstantSource clock;
 
   public CredentialRoutes(
       CredentialRegistry credentials,
-      WebhookRoutes incomingWebhooks,
+      WebhookWriters incomingWebhooks,
       ListenerStore outgoingWebhooks,
       InstantSource clock) {
     this.credentials = credentials;
@@ -44,6 +45,7 @@ public final class CredentialRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", ALL, ADMIN_READ, this::list),

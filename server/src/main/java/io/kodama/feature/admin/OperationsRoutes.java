@@ -7,6 +7,7 @@ import io.kodama.core.rest.Answer;
 import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.platform.operations.ProcessSample;
 import io.kodama.platform.operations.Samples;
 import io.kodama.platform.operations.SystemSample;
@@ -22,7 +23,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What an administrator watches: every process, and the last quarter of an hour. */
-public final class OperationsRoutes {
+public final class OperationsRoutes implements Routes {
 
   private final Samples samples;
   private final InstantSource clock;
@@ -32,6 +33,7 @@ public final class OperationsRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(Endpoint.of("GET", "/admin/metrics", ADMIN_READ, this::metrics));
   }

@@ -4,7 +4,6 @@ import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 import static io.kodama.core.rest.Permission.ADMIN_READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.app.PeoplePorts;
 import io.kodama.core.api.Arrivals;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.Presence.Status;
@@ -15,6 +14,7 @@ import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Links;
 import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.rest.Waits;
 import io.kodama.feature.email.LetterStore;
 import io.kodama.feature.email.LetterStore.Receiver;
@@ -37,7 +37,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** People as administrators see and change them. */
-public final class PeopleRoutes {
+public final class PeopleRoutes implements Routes {
 
   private static final Duration PRESENCE_WAIT = Duration.ofSeconds(2);
 
@@ -50,16 +50,23 @@ public final class PeopleRoutes {
   private final InstantSource clock;
 
   public PeopleRoutes(
-      PeoplePorts ports, Presence presence, Arrivals arrivals, Links links, InstantSource clock) {
-    this.people = ports.people();
-    this.resets = ports.resets();
-    this.letters = ports.letters();
+      People people,
+      ResetCodes resets,
+      Optional<LetterStore> letters,
+      Presence presence,
+      Arrivals arrivals,
+      Links links,
+      InstantSource clock) {
+    this.people = people;
+    this.resets = resets;
+    this.letters = letters;
     this.clock = clock;
     this.presence = presence;
     this.arrivals = arrivals;
     this.links = links;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/admin/users", ADMIN_READ, this::list),

@@ -8,6 +8,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.user.ExternalIdStore.Kind;
 import io.kodama.core.user.Provisioning;
 import io.kodama.core.user.Provisioning.Request;
@@ -24,7 +25,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates users in bulk for the backend of an application. */
-public final class ProvisioningRoutes {
+public final class ProvisioningRoutes implements Routes {
 
   private final UserStore users;
   private final ExternalIds externalIds;
@@ -39,6 +40,7 @@ public final class ProvisioningRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(Endpoint.of("POST", "/admin/users", ADMIN_MANAGE, this::create));
   }

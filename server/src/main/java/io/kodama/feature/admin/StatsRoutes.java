@@ -8,6 +8,7 @@ import io.kodama.core.rest.Answer;
 import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.rest.Waits;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Totals;
@@ -17,7 +18,7 @@ import java.time.InstantSource;
 import java.util.List;
 
 /** The server in numbers. */
-public final class StatsRoutes {
+public final class StatsRoutes implements Routes {
 
   private static final Duration WAIT = Duration.ofSeconds(2);
 
@@ -33,6 +34,7 @@ public final class StatsRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(Endpoint.of("GET", "/stats", ADMIN_READ, this::stats));
   }

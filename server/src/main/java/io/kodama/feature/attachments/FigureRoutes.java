@@ -8,12 +8,13 @@ import io.kodama.core.auth.TeamRules;
 import io.kodama.core.rest.Answer;
 import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Routes;
 import io.kodama.feature.attachments.FileFigureStore.Figures;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** How much room files take: all of them, for administrators, and one's own. */
-public final class FigureRoutes {
+public final class FigureRoutes implements Routes {
 
   private final FileFigureStore figures;
   private final TeamRules rules;
@@ -23,6 +24,7 @@ public final class FigureRoutes {
     this.rules = rules;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/users/me/files", USER_READ, this::own),

@@ -9,6 +9,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Permission;
 import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Credential;
 import io.kodama.feature.attachments.FileStore.Found;
 import io.kodama.model.FileId;
@@ -19,7 +20,6 @@ import io.kodama.platform.media.ContentType;
 import io.kodama.platform.media.FileName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -34,10 +34,10 @@ import org.slf4j.LoggerFactory;
  * Files on their way to people, by a link or by a token, whole or in part. What a browser would run
  * is never shown in place, whatever its sender called it.
  */
-public final class FileDownloads {
+public final class FileDownloads implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileDownloads.class);
-  private static final Duration RETRY = Duration.ofSeconds(10);
+
   private static final Pattern RANGE = Pattern.compile("bytes=(\\d{0,18})-(\\d{0,18})");
 
   /** Nothing in a file may run, load anything or be framed elsewhere. */
@@ -58,6 +58,7 @@ public final class FileDownloads {
     this.authentication = authentication;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(Endpoint.open("GET", "/files/:file_id", this::show));
   }
@@ -83,7 +84,7 @@ public final class FileDownloads {
                       : preview(source, preview, found, reader));
     } catch (IOException e) {
       LOG.atWarn().setCause(e).log("a file cannot be read");
-      throw away();
+      throw Problem.filesUnavailable();
     }
   }
 
@@ -103,11 +104,6 @@ public final class FileDownloads {
                     302,
                     null,
                     Map.of("Location", link.toASCIIString(), "Cache-Control", REDIRECTED)));
-  }
-
-  /** For files that cannot be read now. */
-  public static Problem away() {
-    return Problem.busy("files cannot be read now", RETRY);
   }
 
   private UserId reader(Call call, FileId file) {

@@ -1,11 +1,11 @@
 package io.kodama.feature.attachments;
 
 import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.FileId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -85,8 +85,8 @@ public final class FileFigureStore {
     if (got >= 0) {
       return new Held.Room(got);
     }
-    long ofServer = left(Rows.longOrNull(row, 2));
-    long ofPerson = left(Rows.longOrNull(row, 3));
+    long ofServer = left(SqlValues.longOrNull(row, 2));
+    long ofPerson = left(SqlValues.longOrNull(row, 3));
     return ofServer < ofPerson
         ? new Held.Full(Whose.SERVER, quota.server(), ofServer)
         : new Held.Full(Whose.PERSON, quota.person(), ofPerson);

@@ -16,6 +16,7 @@ import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Json;
 import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Credential;
 import io.kodama.feature.attachments.FileFigureStore.Held;
 import io.kodama.feature.attachments.FileStore.Removal;
@@ -39,7 +40,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Files of rooms: sent before the message that has them, listed, and linked to. */
-public final class FileRoutes {
+public final class FileRoutes implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileRoutes.class);
   private static final int MAX_LINKS = 200;
@@ -61,6 +62,7 @@ public final class FileRoutes {
     this.rules = rules;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.stream("POST", "/rooms/:room_id/files", WRITE, this::receive),
@@ -97,7 +99,7 @@ public final class FileRoutes {
         case Outcome.TooLarge() -> throw tooLarge(most);
         case Outcome.Damaged() ->
             throw Problem.invalid("the bytes that arrived are not those of Content-Digest");
-        case Outcome.OverQuota(Held.Full full) -> throw Problem.overQuota(full);
+        case Outcome.OverQuota(Held.Full full) -> throw overQuota(full);
         case Outcome.DiskFull() -> throw noRoom();
       };
     } catch (IOException e) {
@@ -207,5 +209,17 @@ public final class FileRoutes {
         url,
         file.previews().isEmpty() ? null : url + "&preview=" + file.previews().getFirst(),
         end);
+  }
+
+  static Problem overQuota(Held.Full full) {
+    String owner =
+        switch (full.whose()) {
+          case SERVER -> "the files of this server";
+          case PERSON -> "your files";
+        };
+    return Problem.overQuota(
+        "%s may have %d bytes together, and %d are left"
+            .formatted(owner, full.quota(), full.left()),
+        new Problem.Quota(Json.wireName(full.whose()), full.quota(), full.left()));
   }
 }

@@ -2,7 +2,6 @@ package io.kodama.feature.attachments;
 
 import io.kodama.core.store.postgres.FileRow;
 import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.Attachment;
 import io.kodama.model.Attachment.Shape;
 import io.kodama.model.FileId;
@@ -12,6 +11,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.db.UnknownCursorException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -26,9 +26,6 @@ import org.jspecify.annotations.Nullable;
  * then only who sent it. With its message it is gone. Their bytes lie in a vault.
  */
 public final class FileStore {
-
-  /** For how long a file may wait until a message takes it up. */
-  public static final Duration WAITING = Duration.ofDays(1);
 
   private static final Sql ADD = Sql.of("files", "add_file");
   private static final Sql EXPECT = Sql.of("files", "expect_file");
@@ -172,7 +169,7 @@ public final class FileStore {
                             FileRow.read(row),
                             row.getLong(FileRow.COLUMNS + 1),
                             new UserId(row.getLong(FileRow.COLUMNS + 2)),
-                            Rows.instant(row, FileRow.COLUMNS + 3)));
+                            SqlValues.instant(row, FileRow.COLUMNS + 3)));
               }
             });
     if (rows.size() <= limit) {

@@ -1,5 +1,6 @@
 package io.kodama.feature.attachments;
 
+import io.kodama.model.Attachment;
 import io.kodama.model.FileId;
 import io.kodama.platform.blob.FileVault;
 import io.kodama.platform.runtime.PeriodicTask;
@@ -21,7 +22,7 @@ public final class Remover implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofSeconds(5);
 
   /** Longer than a message may take one up: that may wait for a worker after its ack. */
-  private static final Duration WAITING = FileStore.WAITING.multipliedBy(2);
+  private static final Duration WAITING = Attachment.MAX_UNATTACHED_AGE.multipliedBy(2);
 
   private static final int AT_ONCE = 500;
 

@@ -12,6 +12,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Links;
 import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.Routes;
 import io.kodama.feature.attachments.FileFigureStore.Held;
 import io.kodama.feature.attachments.UploadStore.Upload;
 import io.kodama.feature.attachments.Uploads.Outcome;
@@ -36,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * Files of rooms that may take several requests, as tus 1.0 has it (https://tus.io/protocols):
  * core, creation (with the first bytes too), expiration and termination.
  */
-public final class UploadRoutes {
+public final class UploadRoutes implements Routes {
 
   public static final String BEGUN = "/rooms/:room_id/uploads";
   public static final String ONE = BEGUN + "/:upload_id";
@@ -67,6 +68,7 @@ public final class UploadRoutes {
     this.rules = rules;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.stream("POST", BEGUN, WRITE, this::begin),
@@ -236,7 +238,7 @@ public final class UploadRoutes {
       case Outcome.TooLong() -> throw tooLong();
       case Outcome.Busy() -> throw Problem.busy("this upload is being worked on", RETRY);
       case Outcome.DiskFull() -> throw FileRoutes.noRoom();
-      case Outcome.OverQuota(Held.Full full) -> throw Problem.overQuota(full);
+      case Outcome.OverQuota(Held.Full full) -> throw FileRoutes.overQuota(full);
       case Outcome.Absent() -> throw absent();
     };
   }

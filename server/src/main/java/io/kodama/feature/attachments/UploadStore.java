@@ -1,13 +1,13 @@
 package io.kodama.feature.attachments;
 
 import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.FileId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UploadId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -86,7 +86,7 @@ public final class UploadStore {
         row.getLong(4),
         row.getString(5),
         row.getLong(6),
-        Rows.instant(row, 7),
+        SqlValues.instant(row, 7),
         file == 0 ? null : new FileId(file));
   }
 

@@ -1,27 +1,19 @@
 package io.kodama.feature.compliance;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.app.ApiAuth;
-import io.kodama.app.ApiPorts;
-import io.kodama.core.store.Listed;
+import io.kodama.core.api.CoreStores;
+import io.kodama.core.feature.Feature;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.Person;
 import io.kodama.feature.attachments.FilePorts;
 import io.kodama.feature.compliance.ArchiveStore.Stay;
-import io.kodama.feature.notifications.DeviceRoutes;
-import io.kodama.feature.notifications.store.DeviceStore;
-import io.kodama.feature.saved.SavedStore;
-import io.kodama.feature.signin.SignInRoutes.SignInView;
-import io.kodama.feature.signin.oidc.IdentityStore.Identity;
-import io.kodama.feature.signin.passkey.PasskeyStore.Passkey;
-import io.kodama.feature.users.UserRoutes.Self;
+import io.kodama.feature.users.Self;
 import io.kodama.model.Message;
 import io.kodama.model.Revision;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Slice;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
@@ -36,48 +28,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AccountArchive {
 
-  /** Of another sign-in than the one that asks. */
-  private static final long NONE = 0;
-
-  private static final int SAVED_AT_ONCE = 200;
-
   private final ArchiveStore store;
   private final ProfileStore profiles;
-  private final SavedStore saved;
-  private final DeviceStore devices;
-  private final Optional<FilePorts.Kept> files;
-  private final ApiAuth auth;
 
-  public AccountArchive(ApiPorts ports, ApiAuth auth) {
-    this.store = ports.archives();
-    this.profiles = ports.profiles();
-    this.saved = ports.saved();
-    this.devices = ports.devices();
-    this.files = ports.files().kept();
-    this.auth = auth;
+  private final Optional<FilePorts.Kept> files;
+  private final List<Feature> features;
+
+  AccountArchive(CoreStores stores, Optional<FilePorts.Kept> files, List<Feature> features) {
+    this.store = new ArchiveStore(stores.database());
+    this.profiles = stores.profiles();
+    this.files = files;
+    this.features = features;
   }
 
   record Account(@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String email, Self person) {}
-
-  record SignIns(
-      List<SignInView> signIns,
-      List<DeviceRoutes.DeviceView> devices,
-      List<CompanyView> identities,
-      List<KeyView> passkeys) {}
-
-  record CompanyView(
-      String provider, String label, Instant createdAt, @Nullable Instant lastUsedAt) {
-    static CompanyView of(Identity identity) {
-      return new CompanyView(
-          identity.provider(), identity.label(), identity.createdAt(), identity.lastUsedAt());
-    }
-  }
-
-  record KeyView(String name, Instant createdAt, @Nullable Instant lastUsedAt) {
-    static KeyView of(Passkey key) {
-      return new KeyView(key.name(), key.createdAt(), key.lastUsedAt());
-    }
-  }
 
   /**
    * @param leftAt null where the person still is
@@ -113,7 +77,7 @@ public final class AccountArchive {
     List<Stay> stays = store.rooms(user);
     try (ArchiveFile file = new ArchiveFile(out)) {
       file.add("account.json", new Account(store.address(user).orElse(null), Self.of(person)));
-      file.add("sign-ins.json", signIns(user));
+
       String picture = person.profile().pictureId();
       if (picture != null) {
         file.add("picture.jpg", profiles.picture(picture, true).orElse(new byte[0]));
@@ -144,7 +108,9 @@ public final class AccountArchive {
                   one -> new Reaction(room, one.seq(), one.reaction()));
             }
           });
-      file.addList("saved.json", () -> writeSaved(file, user));
+      FeatureData data = new FeatureData();
+      features.forEach(feature -> feature.exportUserData(user, data));
+      data.writeTo(file);
       file.addFiles(List.of(), files);
     }
   }
@@ -154,24 +120,5 @@ public final class AccountArchive {
     return stay.leftAt() == null
         ? message
         : message.with(new Revision(0, message.revision().editedAt(), null, List.of(), null));
-  }
-
-  private SignIns signIns(UserId user) {
-    return new SignIns(
-        auth.accounts().signIns(user).stream().map(one -> SignInView.of(one, NONE)).toList(),
-        devices.devices(user).stream().map(DeviceRoutes.DeviceView::of).toList(),
-        auth.identities().of(user).stream().map(CompanyView::of).toList(),
-        auth.passkeys().of(user).stream().map(KeyView::of).toList());
-  }
-
-  private void writeSaved(ArchiveFile file, UserId user) throws IOException {
-    String cursor = null;
-    do {
-      Slice<Listed> page = saved.saved(user, cursor, SAVED_AT_ONCE);
-      for (Listed one : page.items()) {
-        file.item(one.message());
-      }
-      cursor = page.nextCursor();
-    } while (cursor != null);
   }
 }

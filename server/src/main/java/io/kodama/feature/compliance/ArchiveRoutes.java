@@ -9,15 +9,15 @@ import io.kodama.core.rest.Answer;
 import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.user.ProfileStore.Person;
-import io.kodama.feature.users.UserRoutes;
 import io.kodama.model.UserId;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 
 /** A person's data as one file: for the person, and for an administrator whom they ask for it. */
-public final class ArchiveRoutes {
+public final class ArchiveRoutes implements Routes {
 
   static final Map<String, String> HEADERS =
       Map.of("Content-Disposition", "attachment; filename=\"kodama.zip\"");
@@ -32,6 +32,7 @@ public final class ArchiveRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/users/me/archive", USER_READ, this::own),
@@ -39,7 +40,7 @@ public final class ArchiveRoutes {
   }
 
   private Answer own(Call call) {
-    return answer(archive.person(call.userId()).orElseThrow(UserRoutes::gone));
+    return answer(archive.person(call.userId()).orElseThrow(Problem::userDeleted));
   }
 
   private Answer ofSomebody(Call call) {

@@ -15,6 +15,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -86,8 +87,8 @@ public final class ArchiveStore {
                         Rows.room(row),
                         row.getString(12),
                         Rows.role(row.getString(9)),
-                        Rows.instant(row, 10),
-                        Rows.instantOrNull(row, 11)));
+                        SqlValues.instant(row, 10),
+                        SqlValues.instantOrNull(row, 11)));
           }
         });
   }
@@ -236,8 +237,8 @@ public final class ArchiveStore {
         new UserId(row.getLong(5)),
         row.getString(6),
         row.getString(7),
-        Rows.instant(row, 8),
-        Rows.instant(row, 9));
+        SqlValues.instant(row, 8),
+        SqlValues.instant(row, 9));
   }
 
   private static <T> Piece<T> piece(List<T> found, ToLongFunction<T> place) {

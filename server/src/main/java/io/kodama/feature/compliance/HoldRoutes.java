@@ -4,7 +4,7 @@ import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 import static io.kodama.core.rest.Permission.ADMIN_READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.app.ApiPorts;
+import io.kodama.core.api.CoreStores;
 import io.kodama.core.audit.AuditStore;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.rest.Answer;
@@ -12,6 +12,7 @@ import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.RoomStore;
 import io.kodama.feature.attachments.FilePorts;
 import io.kodama.feature.compliance.ArchiveStore.Stay;
@@ -30,7 +31,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Legal holds, and what is under one as a file. For administrators; nobody else learns of them. */
-public final class HoldRoutes {
+public final class HoldRoutes implements Routes {
 
   private static final int MAX_REASON = 500;
 
@@ -41,15 +42,16 @@ public final class HoldRoutes {
   private final AuditStore audit;
   private final InstantSource clock;
 
-  public HoldRoutes(ApiPorts ports, InstantSource clock) {
-    this.store = ports.holds();
-    this.archives = ports.archives();
-    this.rooms = ports.rooms();
-    this.files = ports.files().kept();
-    this.audit = ports.people().audit();
+  public HoldRoutes(CoreStores stores, Optional<FilePorts.Kept> files, InstantSource clock) {
+    this.store = new HoldStore(stores.database());
+    this.archives = new ArchiveStore(stores.database());
+    this.rooms = stores.rooms();
+    this.files = files;
+    this.audit = stores.audit();
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/admin/holds", ADMIN_READ, this::list),

@@ -4,11 +4,11 @@ import io.kodama.core.audit.AuditLog;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -106,15 +106,15 @@ public final class HoldStore {
   }
 
   private static Hold hold(ResultSet row) throws SQLException {
-    Long room = Rows.longOrNull(row, 2);
-    Long user = Rows.longOrNull(row, 3);
+    Long room = SqlValues.longOrNull(row, 2);
+    Long user = SqlValues.longOrNull(row, 3);
     return new Hold(
         row.getLong(1),
         room == null ? null : new RoomId(room),
         user == null ? null : new UserId(user),
         row.getString(4),
         row.getString(5),
-        Rows.instant(row, 6));
+        SqlValues.instant(row, 6));
   }
 
   /** Those that stand, the newest first. */
@@ -172,7 +172,8 @@ public final class HoldStore {
       next =
           statement.one(
               row ->
-                  new Released(row.getLong(1), Rows.longOrNull(row, 2), Rows.longOrNull(row, 3)));
+                  new Released(
+                      row.getLong(1), SqlValues.longOrNull(row, 2), SqlValues.longOrNull(row, 3)));
     }
     if (next.isEmpty()) {
       return false;

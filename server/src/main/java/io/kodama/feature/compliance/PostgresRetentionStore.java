@@ -10,12 +10,12 @@ import io.kodama.core.store.postgres.Part;
 import io.kodama.core.store.postgres.PostgresDatabase;
 import io.kodama.core.store.postgres.Remote;
 import io.kodama.core.store.postgres.RemoteArrivals;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -91,7 +91,7 @@ public final class PostgresRetentionStore implements RetentionStore {
             statement.set("now", now);
             statement.set("limit", limit);
             return statement.all(
-                row -> new Overdue(new RoomId(row.getLong(1)), Rows.instant(row, 2)));
+                row -> new Overdue(new RoomId(row.getLong(1)), SqlValues.instant(row, 2)));
           }
         });
   }

@@ -10,6 +10,7 @@ import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.Role;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * How long a room keeps its messages. Its members see it; administrators of the server choose, and
  * the room's owner where they let owners.
  */
-public final class RetentionRoutes {
+public final class RetentionRoutes implements Routes {
 
   private final RetentionStore store;
   private final RoomStore rooms;
@@ -41,6 +42,7 @@ public final class RetentionRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/rooms/:room_id/retention", USER_READ, this::read),
@@ -70,8 +72,8 @@ public final class RetentionRoutes {
 
   private Answer choose(Call call) {
     long days = Fields.required(call.body(Rule.class).retentionDays(), "retention_days");
-    if (days < 0 || days > RetentionStore.MAX_DAYS) {
-      throw Problem.invalid("retention_days must be 0 to " + RetentionStore.MAX_DAYS);
+    if (days < 0 || days > TeamConfig.MAX_RETENTION_DAYS) {
+      throw Problem.invalid("retention_days must be 0 to " + TeamConfig.MAX_RETENTION_DAYS);
     }
     return set(call, OptionalInt.of((int) days));
   }

@@ -15,9 +15,6 @@ import java.util.OptionalInt;
  */
 public interface RetentionStore {
 
-  /** Longest that can be chosen, in days. */
-  int MAX_DAYS = 36_500;
-
   /** The room's own rule, in days, 0 for good; empty where the server's holds. */
   OptionalInt ruleOf(RoomId room);
 

@@ -1,9 +1,9 @@
 package io.kodama.feature.email;
 
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -53,7 +53,7 @@ enum EmailLimit {
       statement.set("user_id", user.value());
       statement.set("kind", kind);
       statement.set("now", now);
-      expiries = statement.all(row -> Rows.instant(row, 1));
+      expiries = statement.all(row -> SqlValues.instant(row, 1));
     }
     int excess = expiries.size() + count - limit;
     if (excess > 0) {

@@ -2,7 +2,6 @@ package io.kodama.feature.email;
 
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
-import io.kodama.app.PeoplePorts;
 import io.kodama.core.auth.AccountRules;
 import io.kodama.core.auth.TeamRules;
 import io.kodama.core.rest.Answer;
@@ -12,13 +11,14 @@ import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Limits;
 import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.Routes;
 import io.kodama.feature.email.LetterStore.Queued;
 import io.kodama.feature.invitations.Invitations;
-import io.kodama.feature.invitations.InviteRoutes;
-import io.kodama.feature.invitations.InviteRoutes.InviteView;
-import io.kodama.feature.invitations.InviteRoutes.Invites;
 import io.kodama.feature.invitations.InviteStore;
 import io.kodama.feature.invitations.InviteStore.Invite;
+import io.kodama.feature.invitations.InviteValidator;
+import io.kodama.feature.invitations.InviteView;
+import io.kodama.feature.invitations.Invites;
 import io.kodama.feature.signin.SignInLimits;
 import io.kodama.model.RoomId;
 import io.kodama.platform.config.Rate;
@@ -35,7 +35,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Links that go by e-mail. They are written when nobody waits for an answer any more. */
-public final class LetterRoutes {
+public final class LetterRoutes implements Routes {
 
   private static final int MOST_AT_ONCE = 200;
 
@@ -52,26 +52,29 @@ public final class LetterRoutes {
   private final Optional<LetterStore> letters;
   private final TeamRules rules;
   private final Invitations invitations;
-  private final InviteRoutes invites;
+  private final InviteValidator invites;
   private final SignInLimits networks;
   private final Limits limits;
   private final InstantSource clock;
 
   public LetterRoutes(
-      PeoplePorts people,
-      InviteRoutes invites,
+      Optional<LetterStore> letters,
+      TeamRules rules,
+      Invitations invitations,
+      InviteValidator invites,
       SignInLimits networks,
       Limits limits,
       InstantSource clock) {
-    this.letters = people.letters();
-    this.rules = people.rules();
-    this.invitations = people.invitations();
+    this.letters = letters;
+    this.rules = rules;
+    this.invitations = invitations;
     this.invites = invites;
     this.networks = networks;
     this.limits = limits;
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.open("POST", "/auth/forgotten", this::forgotten),
@@ -143,7 +146,7 @@ public final class LetterRoutes {
     Invited body = call.body(Invited.class);
     Set<String> addresses = addresses(Fields.required(body.emails(), "emails"));
     String language = Fields.language(body.language());
-    Duration lifetime = InviteRoutes.lifetime(body.expiresIn());
+    Duration lifetime = InviteValidator.lifetime(body.expiresIn());
     List<RoomId> rooms = invites.rooms(body.roomIds(), call);
     LetterStore queue = letters.orElseThrow(LetterRoutes::noMail);
     boolean limited = !call.person().admin();

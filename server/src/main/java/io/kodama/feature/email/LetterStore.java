@@ -5,12 +5,12 @@ import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.feature.invitations.InviteStore;
 import io.kodama.feature.invitations.InviteStore.Invite;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -213,7 +213,7 @@ public final class LetterStore {
           default -> new Subject.Invite(row.getLong(5));
         };
     return new Waiting(
-        row.getLong(1), subject, row.getString(6), row.getInt(7), Rows.instant(row, 8));
+        row.getLong(1), subject, row.getString(6), row.getInt(7), SqlValues.instant(row, 8));
   }
 
   /**
@@ -248,7 +248,7 @@ public final class LetterStore {
       throws SQLException {
     List<UserId> users;
     try (Query statement = WHO_FORGOT.on(connection)) {
-      statement.set("key", Rows.key(typed));
+      statement.set("key", SqlValues.key(typed));
       statement.set("most", MOST_ALIKE);
       users = statement.all(row -> new UserId(row.getLong(1)));
     }

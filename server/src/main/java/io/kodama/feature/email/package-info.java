@@ -1,6 +1,6 @@
 /**
- * Writes the letters that wait in the store, and has them carried to a mail server: {@link
- * io.kodama.mailer.Mailer}. No request waits for it.
+ * Outgoing email: invitations, password resets and address verification. Email is queued in the
+ * database and survives restarts and SMTP outages.
  */
 @NullMarked
 package io.kodama.feature.email;

@@ -13,6 +13,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Limits;
 import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.Routes;
 import io.kodama.feature.emoji.EmojiMaker.Outcome;
 import io.kodama.feature.emoji.EmojiStore.Emoji;
 import io.kodama.feature.emoji.EmojiStore.Picture;
@@ -29,7 +30,7 @@ import java.util.Map;
  * The server's own emoji. Whoever knows the address of a picture may see it, so that pages can show
  * it; it cannot be guessed, and is another one for another picture.
  */
-public final class EmojiRoutes {
+public final class EmojiRoutes implements Routes {
 
   /** A picture never changes, and browsers need not ask again. */
   private static final Map<String, String> HEADERS =
@@ -50,6 +51,7 @@ public final class EmojiRoutes {
     this.maker = new EmojiMaker(store, clock);
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/emoji", READ, this::list),

@@ -1,10 +1,10 @@
 package io.kodama.feature.importexport;
 
 import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.feature.importexport.imports.ImportStore.State;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -32,7 +32,7 @@ public final class ExportRunStore {
         statement -> {
           statement.set("export_id", run.id());
           statement.set("format", run.format());
-          statement.set("state", Rows.word(run.state()));
+          statement.set("state", SqlValues.word(run.state()));
           statement.set("claimed", run.claimed());
           statement.set("rooms", run.rooms());
           statement.set("all_rooms", run.allRooms());
@@ -58,7 +58,7 @@ public final class ExportRunStore {
                         row.getInt(4),
                         row.getInt(5),
                         row.getLong(6),
-                        Rows.instant(row, 7)));
+                        SqlValues.instant(row, 7)));
           }
         });
   }

@@ -1,12 +1,15 @@
 package io.kodama.feature.importexport;
 
-import io.kodama.app.Installation;
-import io.kodama.core.feature.Stores;
+import io.kodama.core.api.CoreStores;
 import io.kodama.feature.attachments.FileVaults;
+import io.kodama.feature.compliance.PostgresRetentionStore;
+import io.kodama.feature.emoji.EmojiStore;
+import io.kodama.feature.importexport.exports.ExportStore;
 import io.kodama.feature.importexport.exports.Exporter;
 import io.kodama.feature.importexport.exports.Exporter.Kind;
 import io.kodama.feature.importexport.exports.Exporter.Scope;
 import io.kodama.feature.importexport.exports.Exporter.Sum;
+import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.blob.FileVault;
@@ -40,7 +43,7 @@ public final class Exports {
    * @param progress told a line now and then
    */
   public static Sum run(
-      Installation installation,
+      CoreStores stores,
       Config config,
       Path file,
       Kind kind,
@@ -51,7 +54,7 @@ public final class Exports {
     if (Files.exists(file)) {
       throw new StartFailure("there is a file " + file + " already");
     }
-    Stores stores = installation.stores();
+
     Path unfinished = file.resolveSibling(file.getFileName() + ".part");
     try (Lifecycle lifecycle = new Lifecycle();
         OutputStream out = Files.newOutputStream(unfinished)) {
@@ -83,7 +86,7 @@ public final class Exports {
    * @param vault null if the server stores no files
    */
   static Sum write(
-      Stores stores,
+      CoreStores stores,
       Config config,
       @Nullable FileVault vault,
       OutputStream out,
@@ -94,14 +97,14 @@ public final class Exports {
       throws IOException {
     Exporter.Ports ports =
         new Exporter.Ports(
-            stores.exports(),
+            new ExportStore(stores.database()),
             stores.rooms(),
             stores.messages(),
             stores.changes(),
-            stores.emoji(),
+            new EmojiStore(stores.database()),
             stores.profiles(),
-            stores.bots(),
-            stores.retention(),
+            new BotStore(stores.database()),
+            new PostgresRetentionStore(stores.database()),
             config.team().or(stores.settings().read()),
             vault);
     return new Exporter(ports, progress).write(out, kind, scope, rooms);
@@ -115,7 +118,7 @@ public final class Exports {
     }
   }
 
-  private static List<RoomId> chosen(Stores stores, List<String> rooms, @Nullable String person)
+  private static List<RoomId> chosen(CoreStores stores, List<String> rooms, @Nullable String person)
       throws StartFailure {
     UserId member = null;
     if (person != null) {
@@ -127,13 +130,13 @@ public final class Exports {
               .user()
               .userId();
     }
-    List<RoomId> all = stores.exports().rooms(member);
+    List<RoomId> all = new ExportStore(stores.database()).rooms(member);
     if (rooms.isEmpty()) {
       return all;
     }
     Set<RoomId> chosen = new LinkedHashSet<>();
     for (String room : rooms) {
-      List<RoomId> called = new ArrayList<>(stores.exports().called(room));
+      List<RoomId> called = new ArrayList<>(new ExportStore(stores.database()).called(room));
       called.retainAll(all);
       if (called.isEmpty()) {
         throw new StartFailure("there is no room named " + room);

@@ -1,17 +1,24 @@
 package io.kodama.feature.importexport;
 
+import io.kodama.core.api.CoreStores;
 import io.kodama.core.auth.TeamRules;
-import io.kodama.core.feature.Stores;
 import io.kodama.core.store.postgres.PostgresMessageStore;
+import io.kodama.feature.attachments.FileFigureStore;
+import io.kodama.feature.attachments.FileStore;
 import io.kodama.feature.attachments.FileVaults;
 import io.kodama.feature.attachments.Quotas;
 import io.kodama.feature.attachments.Receiver;
+import io.kodama.feature.compliance.PostgresRetentionStore;
+import io.kodama.feature.emoji.EmojiStore;
 import io.kodama.feature.importexport.imports.Fetcher;
 import io.kodama.feature.importexport.imports.ImportLimitException;
+import io.kodama.feature.importexport.imports.ImportStore;
 import io.kodama.feature.importexport.imports.Importer;
 import io.kodama.feature.importexport.imports.NothingToImportException;
 import io.kodama.feature.importexport.imports.Report;
 import io.kodama.feature.importexport.imports.Source;
+import io.kodama.feature.integrations.bots.BotStore;
+import io.kodama.feature.users.PeopleStore;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.image.Previews;
 import io.kodama.platform.runtime.Lifecycle;
@@ -41,7 +48,7 @@ public final class Imports {
    * @param progress told a line now and then
    */
   public static Report run(
-      Stores stores,
+      CoreStores stores,
       LongSupplier ids,
       Config config,
       Path file,
@@ -58,7 +65,7 @@ public final class Imports {
    * @param skipped receives a line for every record that is skipped or fails
    */
   public static Report run(
-      Stores stores,
+      CoreStores stores,
       LongSupplier ids,
       Config config,
       Path file,
@@ -74,16 +81,16 @@ public final class Imports {
         Lifecycle lifecycle = new Lifecycle()) {
       Importer.Ports ports =
           new Importer.Ports(
-              stores.imports(),
+              new ImportStore(stores.database()),
               stores.users(),
               new PostgresMessageStore(stores.database(), ids),
               stores.changes(),
-              stores.emoji(),
-              stores.people(),
+              new EmojiStore(stores.database()),
+              new PeopleStore(stores.database()),
               stores.profiles(),
-              stores.bots(),
+              new BotStore(stores.database()),
               stores.rooms(),
-              stores.retention(),
+              new PostgresRetentionStore(stores.database()),
               stores.settings(),
               rules,
               ids,
@@ -113,7 +120,7 @@ public final class Imports {
   }
 
   private static @Nullable Receiver receiver(
-      Stores stores, LongSupplier ids, Config config, TeamRules rules, Lifecycle lifecycle)
+      CoreStores stores, LongSupplier ids, Config config, TeamRules rules, Lifecycle lifecycle)
       throws StartFailure {
     FileVaults.Place place = FileVaults.open(config, new Metrics(), CLOCK, lifecycle).orElse(null);
     if (place == null) {
@@ -123,8 +130,8 @@ public final class Imports {
     lifecycle.onStop("previews", previews::close);
     return new Receiver(
         place.files(),
-        stores.files(),
-        new Quotas(stores.fileFigures(), rules::now, CLOCK),
+        new FileStore(stores.database()),
+        new Quotas(new FileFigureStore(stores.database()), rules::now, CLOCK),
         previews,
         ids,
         CLOCK);

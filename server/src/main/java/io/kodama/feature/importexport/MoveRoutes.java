@@ -16,6 +16,7 @@ import io.kodama.core.rest.BodyStream;
 import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.feature.attachments.FileLinks;
 import io.kodama.feature.importexport.Moves.Export;
 import io.kodama.feature.importexport.Moves.Kind;
@@ -36,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What administrators bring from other chats, and members take along. */
-public final class MoveRoutes {
+public final class MoveRoutes implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(MoveRoutes.class);
   private static final String USUAL_ZONE = "Asia/Tokyo";
@@ -67,6 +68,7 @@ public final class MoveRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.stream("POST", "/admin/imports", ADMIN_MANAGE, this::begin),

@@ -1,10 +1,12 @@
 package io.kodama.feature.importexport;
 
-import io.kodama.core.feature.Stores;
+import io.kodama.core.api.CoreStores;
 import io.kodama.feature.importexport.ExportRunStore.ExportRun;
+import io.kodama.feature.importexport.exports.ExportStore;
 import io.kodama.feature.importexport.exports.Exporter;
 import io.kodama.feature.importexport.exports.Exporter.Progress;
 import io.kodama.feature.importexport.imports.Fetcher;
+import io.kodama.feature.importexport.imports.ImportStore;
 import io.kodama.feature.importexport.imports.ImportStore.Run;
 import io.kodama.feature.importexport.imports.ImportStore.State;
 import io.kodama.model.RoomId;
@@ -39,18 +41,18 @@ public final class PageMoves implements Moves {
   private static final Duration HEARTBEAT = Duration.ofSeconds(30);
 
   private final Config config;
-  private final Stores stores;
+  private final CoreStores stores;
   private final LongSupplier ids;
   private final @Nullable FileVault vault;
   private final ImportQueue imports;
   private final ExportRunStore exports;
 
-  public PageMoves(Config config, Stores stores, LongSupplier ids, @Nullable FileVault vault) {
+  public PageMoves(Config config, CoreStores stores, LongSupplier ids, @Nullable FileVault vault) {
     this.config = config;
     this.stores = stores;
     this.ids = ids;
     this.vault = vault;
-    this.imports = new ImportQueue(stores.imports()::note, CLOCK, HEARTBEAT);
+    this.imports = new ImportQueue(new ImportStore(stores.database())::note, CLOCK, HEARTBEAT);
     this.exports = new ExportRunStore(stores.database());
     ScratchFolder.sweep(SCRATCH);
   }
@@ -71,7 +73,7 @@ public final class PageMoves implements Moves {
 
   @Override
   public Optional<Run> found(long id) {
-    return stores.imports().run(id);
+    return new ImportStore(stores.database()).run(id);
   }
 
   @Override
@@ -134,7 +136,7 @@ public final class PageMoves implements Moves {
 
   @Override
   public void writeAll(OutputStream out, long id, Export export) throws IOException {
-    List<RoomId> rooms = stores.exports().rooms(null);
+    List<RoomId> rooms = new ExportStore(stores.database()).rooms(null);
     Telling telling = new Telling(id, export.kind());
     telling.note(new Progress(0, rooms.size(), 0), State.RUNNING);
     State end = State.FAILED;

@@ -5,9 +5,9 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 import static io.kodama.core.rest.Permission.WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.app.ApiPorts;
 import io.kodama.core.api.ChangeRoutes;
 import io.kodama.core.api.Changes;
+import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.Sending;
 import io.kodama.core.intake.Outcome.Reason;
@@ -21,11 +21,12 @@ import io.kodama.core.rest.Json;
 import io.kodama.core.rest.Limits;
 import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.ChangeStore.Change;
 import io.kodama.core.store.MessageStore;
+import io.kodama.core.store.Right;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Membership;
-import io.kodama.core.user.TokenStore.Right;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.integrations.bots.BotStore.Bot;
@@ -35,7 +36,6 @@ import io.kodama.feature.integrations.bots.Program;
 import io.kodama.feature.integrations.bots.Programs;
 import io.kodama.feature.integrations.bots.Programs.Reply;
 import io.kodama.feature.integrations.incoming.Webhooks;
-import io.kodama.feature.users.UserRoutes;
 import io.kodama.model.Button;
 import io.kodama.model.Message;
 import io.kodama.model.MessageText;
@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  * program is asked while the caller waits; what it says goes to the caller, into the room, or into
  * the message.
  */
-public final class ProgramRoutes {
+public final class ProgramRoutes implements Routes {
 
   private static final String COMMANDS = "/rooms/:room_id/commands";
   private static final Duration RETRY = Duration.ofSeconds(1);
@@ -79,18 +79,21 @@ public final class ProgramRoutes {
   private final InstantSource clock;
 
   public ProgramRoutes(
-      ApiPorts ports,
+      CoreStores stores,
+      Bots bots,
+      Webhooks webhooks,
+      Programs programs,
       RoomAccess access,
       Sending sending,
       Changes changes,
       Limits limits,
       InstantSource clock) {
-    this.bots = ports.people().bots();
-    this.webhooks = ports.people().webhooks();
-    this.programs = ports.people().programs();
-    this.users = ports.users();
-    this.rooms = ports.rooms();
-    this.messages = ports.messages();
+    this.bots = bots;
+    this.webhooks = webhooks;
+    this.programs = programs;
+    this.users = stores.users();
+    this.rooms = stores.rooms();
+    this.messages = stores.messages();
     this.access = access;
     this.sending = sending;
     this.changes = changes;
@@ -98,6 +101,7 @@ public final class ProgramRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", COMMANDS, READ, this::commands),
@@ -314,7 +318,7 @@ public final class ProgramRoutes {
 
   private User caller(Call call) {
     limits.programBy(call.userId());
-    return users.find(call.userId()).orElseThrow(UserRoutes::gone);
+    return users.find(call.userId()).orElseThrow(Problem::userDeleted);
   }
 
   private Said ask(@Nullable Program program, User caller, String type, Object data) {

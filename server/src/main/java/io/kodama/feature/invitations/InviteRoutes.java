@@ -4,7 +4,6 @@ import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.app.PeoplePorts;
 import io.kodama.core.api.Arrivals;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.auth.TeamRules;
@@ -13,9 +12,9 @@ import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Links;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.feature.invitations.InviteStore.Acceptance;
 import io.kodama.feature.invitations.InviteStore.Invitation;
-import io.kodama.feature.invitations.InviteStore.Invite;
 import io.kodama.feature.invitations.InviteStore.InvitedRoom;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -23,33 +22,30 @@ import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamConfig.Circle;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Inviting people to the server and into rooms. */
-public final class InviteRoutes {
+public final class InviteRoutes implements Routes {
 
-  private static final int MOST_ROOMS = 100;
   private static final int MOST_USES = 10_000;
-  private static final Duration LONGEST = Duration.ofDays(30);
-  private static final Duration USUAL = Duration.ofDays(7);
 
   private final Invitations invitations;
   private final TeamRules rules;
-  private final RoomAccess access;
+  private final InviteValidator validator;
   private final Arrivals arrivals;
   private final Links links;
 
-  public InviteRoutes(PeoplePorts people, RoomAccess access, Arrivals arrivals, Links links) {
-    this.invitations = people.invitations();
-    this.rules = people.rules();
-    this.access = access;
+  public InviteRoutes(
+      Invitations invitations, TeamRules rules, RoomAccess access, Arrivals arrivals, Links links) {
+    this.invitations = invitations;
+    this.rules = rules;
+    this.validator = new InviteValidator(rules, access);
     this.arrivals = arrivals;
     this.links = links;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("POST", "/invites", USER_WRITE, this::make),
@@ -61,42 +57,6 @@ public final class InviteRoutes {
 
   public record Wanted(
       @Nullable List<@Nullable String> roomIds, @Nullable Long expiresIn, @Nullable Long uses) {}
-
-  /**
-   * @param userId who invites
-   * @param code told once, as is the URL
-   * @param sentTo the address to which it went, for one that nobody hands on
-   * @param undeliverable what the mail server said, where it did not take that
-   */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record InviteView(
-      String inviteId,
-      @Nullable String code,
-      @Nullable String url,
-      UserId userId,
-      Instant createdAt,
-      Instant expiresAt,
-      @Nullable Integer usesLeft,
-      List<RoomId> roomIds,
-      @Nullable String sentTo,
-      @Nullable String undeliverable) {
-
-    public static InviteView of(Invite invite, @Nullable String code, @Nullable String url) {
-      return new InviteView(
-          Long.toString(invite.id()),
-          code,
-          url,
-          invite.userId(),
-          invite.createdAt(),
-          invite.expiresAt(),
-          invite.usesLeft(),
-          invite.roomIds(),
-          invite.email(),
-          invite.undeliverable());
-    }
-  }
-
-  public record Invites(List<InviteView> invites) {}
 
   /**
    * @param name the server's
@@ -112,12 +72,12 @@ public final class InviteRoutes {
 
   private Answer make(Call call) {
     Wanted body = call.body(Wanted.class);
-    Duration lifetime = lifetime(body.expiresIn());
+    Duration lifetime = InviteValidator.lifetime(body.expiresIn());
     Integer uses =
         body.uses() == null
             ? null
-            : Math.toIntExact(within(body.uses(), "uses", MOST_USES, MOST_USES));
-    List<RoomId> rooms = rooms(body.roomIds(), call);
+            : Math.toIntExact(InviteValidator.within(body.uses(), "uses", MOST_USES, MOST_USES));
+    List<RoomId> rooms = validator.rooms(body.roomIds(), call);
     return invitations
         .make(call.userId(), rooms, uses, lifetime, call.actor())
         .map(made -> InviteView.of(made.invite(), made.code(), links.invitation(call, made.code())))
@@ -127,41 +87,6 @@ public final class InviteRoutes {
 
   static Problem tooMany() {
     return Problem.invalid("you have %d invitations: end some first".formatted(InviteStore.MOST));
-  }
-
-  private static long within(@Nullable Long value, String name, long most, long whenAbsent) {
-    if (value != null && (value < 1 || value > most)) {
-      throw Problem.invalid("%s must be 1 to %d".formatted(name, most));
-    }
-    return value == null ? whenAbsent : value;
-  }
-
-  public static Duration lifetime(@Nullable Long expiresIn) {
-    return Duration.ofSeconds(
-        within(expiresIn, "expires_in", LONGEST.toSeconds(), USUAL.toSeconds()));
-  }
-
-  /** Rooms to which the caller may invite, who may invite at all. */
-  public List<RoomId> rooms(@Nullable List<@Nullable String> ids, Call call) {
-    List<RoomId> rooms = parsed(ids);
-    if (rules.now().invites() == Circle.ADMINS && !call.person().admin()) {
-      throw Problem.notAllowed("on this server administrators invite");
-    }
-    rooms.forEach(room -> access.administrator(room, call.userId()));
-    return rooms;
-  }
-
-  private static List<RoomId> parsed(@Nullable List<@Nullable String> ids) {
-    Set<RoomId> rooms = new LinkedHashSet<>();
-    for (String id : ids == null ? List.<@Nullable String>of() : ids) {
-      rooms.add(
-          RoomId.parse(id == null ? "" : id)
-              .orElseThrow(() -> Problem.invalid("room_ids holds something that is no room id")));
-    }
-    if (rooms.size() > MOST_ROOMS) {
-      throw Problem.invalid("room_ids holds at most " + MOST_ROOMS);
-    }
-    return List.copyOf(rooms);
   }
 
   private Answer list(Call call) {

@@ -5,11 +5,11 @@ import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -88,14 +88,14 @@ public final class InviteStore {
   }
 
   private static Invite invite(ResultSet row) throws SQLException {
-    Long uses = Rows.longOrNull(row, 4);
+    Long uses = SqlValues.longOrNull(row, 4);
     return new Invite(
         row.getLong(1),
         new UserId(row.getLong(2)),
         Arrays.stream((Long[]) row.getArray(3).getArray()).map(RoomId::new).toList(),
         uses == null ? null : Math.toIntExact(uses),
-        Rows.instant(row, 5),
-        Rows.instant(row, 6),
+        SqlValues.instant(row, 5),
+        SqlValues.instant(row, 6),
         row.getString(7),
         row.getString(8));
   }
@@ -110,7 +110,8 @@ public final class InviteStore {
             statement.set("code_id", id);
             statement.set("now", now);
             return statement.one(
-                row -> new Addressee(row.getString(1), row.getString(2), Rows.instant(row, 3)));
+                row ->
+                    new Addressee(row.getString(1), row.getString(2), SqlValues.instant(row, 3)));
           }
         });
   }

@@ -5,12 +5,12 @@ import io.kodama.core.store.Credential;
 import io.kodama.core.store.RoomStore.Added;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.CredentialRevocation;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.feature.invitations.InviteStore.InvitedRoom;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -45,9 +45,9 @@ public final class InviteUse {
     static Row of(ResultSet row) throws SQLException {
       return new Row(
           row.getLong(1),
-          Rows.longOrNull(row, 2),
-          Rows.instant(row, 3),
-          Rows.longOrNull(row, 4),
+          SqlValues.longOrNull(row, 2),
+          SqlValues.instant(row, 3),
+          SqlValues.longOrNull(row, 4),
           row.getString(5),
           row.getString(6),
           row.getString(7),

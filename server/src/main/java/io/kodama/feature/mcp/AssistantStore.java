@@ -6,10 +6,10 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -87,10 +87,10 @@ public final class AssistantStore {
         row.getLong(1),
         new UserId(row.getLong(2)),
         row.getString(3),
-        Rows.instant(row, 4),
-        Rows.instantOrNull(row, 5),
+        SqlValues.instant(row, 4),
+        SqlValues.instantOrNull(row, 5),
         Credential.parse(row.getString(6)),
-        Rows.instantOrNull(row, 7));
+        SqlValues.instantOrNull(row, 7));
   }
 
   /** Notes when it was used last. */

@@ -9,6 +9,7 @@ import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.feature.notifications.store.DeviceStore;
 import io.kodama.feature.notifications.store.DeviceStore.Device;
 import io.kodama.feature.notifications.store.DeviceStore.Payload;
@@ -26,7 +27,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** A user's devices, and where notifications reach them. */
-public final class DeviceRoutes {
+public final class DeviceRoutes implements Routes {
 
   /** Longest URL or token; the longest in use are some 600 characters. */
   private static final int MAX_ADDRESS = 2048;
@@ -44,6 +45,7 @@ public final class DeviceRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/push", USER_READ, call -> Answer.ok(Offered.of(offer))),

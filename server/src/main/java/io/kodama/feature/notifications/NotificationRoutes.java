@@ -6,15 +6,17 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.Announcements;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.api.RoomNotificationsView;
 import io.kodama.core.delivery.StateChange.Topic;
 import io.kodama.core.rest.Answer;
 import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
+import io.kodama.core.room.RoomWishes;
 import io.kodama.feature.notifications.store.DeviceStore;
 import io.kodama.feature.notifications.store.DeviceStore.QuietHours;
-import io.kodama.feature.notifications.store.DeviceStore.RoomWishes;
 import io.kodama.feature.notifications.store.DeviceStore.Wishes;
 import io.kodama.model.Notify;
 import java.time.DateTimeException;
@@ -31,7 +33,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What a user wants to be notified of: in general, and of each room. */
-public final class NotificationRoutes {
+public final class NotificationRoutes implements Routes {
 
   private static final Pattern TIME = Pattern.compile("([01][0-9]|2[0-3]):[0-5][0-9]");
 
@@ -43,6 +45,7 @@ public final class NotificationRoutes {
     this.announcements = announcements;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/users/me/notifications", USER_READ, this::general),
@@ -91,14 +94,6 @@ public final class NotificationRoutes {
     }
   }
 
-  public record OfRoom(@Nullable String level, @Nullable Instant mutedUntil) {
-
-    public static OfRoom of(RoomWishes wishes) {
-      Notify level = wishes.level();
-      return new OfRoom(level == null ? null : word(level), wishes.mutedUntil());
-    }
-  }
-
   public record SetOfRoom(@Nullable String level, @Nullable String mutedUntil) {}
 
   private Answer general(Call call) {
@@ -119,7 +114,7 @@ public final class NotificationRoutes {
   private Answer ofRoom(Call call) {
     RoomWishes wishes =
         devices.roomWishes(call.roomInPath(), call.userId()).orElseThrow(RoomAccess::absent);
-    return Answer.ok(OfRoom.of(wishes));
+    return Answer.ok(RoomNotificationsView.of(wishes));
   }
 
   private Answer setOfRoom(Call call) {

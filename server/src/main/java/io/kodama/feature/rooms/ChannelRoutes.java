@@ -11,6 +11,7 @@ import io.kodama.core.api.RoomNews;
 import io.kodama.core.rest.Answer;
 import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Added;
 import io.kodama.core.store.RoomStore.RoomPosition;
@@ -26,7 +27,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Finding channels, joining and leaving. */
-public final class ChannelRoutes {
+public final class ChannelRoutes implements Routes {
 
   private final RoomStore rooms;
   private final RoomAccess access;
@@ -47,6 +48,7 @@ public final class ChannelRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/channels", USER_READ, this::find),

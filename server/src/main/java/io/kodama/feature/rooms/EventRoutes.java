@@ -7,6 +7,7 @@ import io.kodama.core.api.RoomAccess;
 import io.kodama.core.rest.Answer;
 import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.RoomEvent;
 import io.kodama.core.store.RoomStore;
 import io.kodama.model.RoomId;
@@ -16,7 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What happened in a room besides its messages: who came and went, and its names. */
-public final class EventRoutes {
+public final class EventRoutes implements Routes {
 
   private final RoomStore rooms;
   private final RoomAccess access;
@@ -26,6 +27,7 @@ public final class EventRoutes {
     this.access = access;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(Endpoint.of("GET", "/rooms/:room_id/events", READ, this::list));
   }

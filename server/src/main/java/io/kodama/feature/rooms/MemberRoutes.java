@@ -14,6 +14,7 @@ import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Profile;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Member;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * ends that or removes one; nobody changes or removes the owner, who can only leave or hand the
  * room over.
  */
-public final class MemberRoutes {
+public final class MemberRoutes implements Routes {
 
   private final RoomStore rooms;
   private final ProfileStore profiles;
@@ -62,6 +63,7 @@ public final class MemberRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/rooms/:room_id/members", READ, this::list),

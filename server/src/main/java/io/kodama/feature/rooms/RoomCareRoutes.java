@@ -12,6 +12,7 @@ import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.rooms.RoomCareStore.Kept;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * All channels and groups, for administrators of the server: who owns them and whether they are in
  * use, not what is said there. What two people say to each other is not listed.
  */
-public final class RoomCareRoutes {
+public final class RoomCareRoutes implements Routes {
 
   private final RoomCareStore store;
   private final UserStore users;
@@ -44,6 +45,7 @@ public final class RoomCareRoutes {
     this.care = care;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/admin/rooms", ADMIN_READ, this::list),

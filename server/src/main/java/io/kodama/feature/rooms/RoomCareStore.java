@@ -6,6 +6,7 @@ import io.kodama.core.room.MembershipChange;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.PostgresDatabase;
 import io.kodama.core.store.postgres.Rows;
+import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.attachments.FileFigureStore.Figures;
 import io.kodama.model.Room;
@@ -16,6 +17,7 @@ import io.kodama.platform.db.Query;
 import io.kodama.platform.db.SearchKey;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.db.UnknownCursorException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -77,7 +79,7 @@ public final class RoomCareStore {
                 statement.set("before_bytes", beforeBytes);
                 statement.set("before", before);
                 statement.set("part", SearchKey.part(part));
-                statement.set("state", Rows.word(state));
+                statement.set("state", SqlValues.word(state));
                 statement.set("limit", limit + 1);
                 return statement.all(RoomCareStore::kept);
               }
@@ -99,7 +101,7 @@ public final class RoomCareStore {
               try (Query statement = LIST.on(connection)) {
                 statement.set("before", before);
                 statement.set("part", SearchKey.part(part));
-                statement.set("state", Rows.word(state));
+                statement.set("state", SqlValues.word(state));
                 statement.set("limit", limit + 1);
                 return statement.all(RoomCareStore::kept);
               }
@@ -120,12 +122,12 @@ public final class RoomCareStore {
   }
 
   private static Kept kept(ResultSet row) throws SQLException {
-    Long owner = Rows.longOrNull(row, 11);
+    Long owner = SqlValues.longOrNull(row, 11);
     return new Kept(
         Rows.room(row),
-        Rows.instantOrNull(row, 9),
-        Rows.instantOrNull(row, 10),
-        owner == null ? null : new Owner(Rows.user(row, 10), row.getBoolean(16)),
+        SqlValues.instantOrNull(row, 9),
+        SqlValues.instantOrNull(row, 10),
+        owner == null ? null : new Owner(UserStore.readUser(row, 10), row.getBoolean(16)),
         new Figures(row.getLong(17), row.getLong(18)));
   }
 
@@ -145,7 +147,7 @@ public final class RoomCareStore {
             statement.set("room_id", room.value());
             statement.set("part", SearchKey.part(part));
             statement.set("limit", limit);
-            return Optional.of(statement.all(Rows::user));
+            return Optional.of(statement.all(UserStore::readUser));
           }
         });
   }

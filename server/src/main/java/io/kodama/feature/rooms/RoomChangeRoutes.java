@@ -9,6 +9,7 @@ import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.EventsFrom;
@@ -20,7 +21,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What the owner and admins of a room do with it: naming, archiving, deleting. */
-public final class RoomChangeRoutes {
+public final class RoomChangeRoutes implements Routes {
 
   private final RoomStore rooms;
   private final RoomAccess access;
@@ -34,6 +35,7 @@ public final class RoomChangeRoutes {
     this.care = care;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("PATCH", "/rooms/:room_id", USER_WRITE, this::change),

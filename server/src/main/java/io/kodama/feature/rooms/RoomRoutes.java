@@ -14,6 +14,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Limits;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Created;
 import io.kodama.core.store.RoomStore.Membership;
@@ -32,7 +33,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The caller's rooms: making and listing. */
-public final class RoomRoutes {
+public final class RoomRoutes implements Routes {
 
   private final RoomStore rooms;
   private final RoomAccess access;
@@ -59,6 +60,7 @@ public final class RoomRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("POST", "/rooms", USER_WRITE, this::create),

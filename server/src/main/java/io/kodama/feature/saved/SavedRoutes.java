@@ -12,12 +12,13 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Limits;
 import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.ChangeStore;
 import io.kodama.model.MessageId;
 import java.util.List;
 
 /** Messages that the caller keeps for later. */
-public final class SavedRoutes {
+public final class SavedRoutes implements Routes {
 
   private static final String ONE = "/saved/:message_id";
 
@@ -34,6 +35,7 @@ public final class SavedRoutes {
     this.announcements = announcements;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/saved", READ, this::list),

@@ -12,6 +12,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.SearchKey;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -80,7 +81,7 @@ public final class PostgresSearchStore implements SearchStore {
                 statement.set("mark", mark);
                 return statement.all(
                     row -> {
-                      Long room = Rows.longOrNull(row, 1);
+                      Long room = SqlValues.longOrNull(row, 1);
                       return new Row(
                           room == null ? null : new RoomId(room),
                           new RoomHead(row.getLong(2), row.getLong(3)),

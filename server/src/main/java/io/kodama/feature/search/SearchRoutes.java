@@ -10,6 +10,7 @@ import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.ChangeStore;
 import io.kodama.feature.search.Finder.Found;
 import io.kodama.feature.search.Finder.Order;
@@ -31,7 +32,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Messages by what they say. */
-public final class SearchRoutes {
+public final class SearchRoutes implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(SearchRoutes.class);
   private static final int LONGEST = 1_000;
@@ -50,6 +51,7 @@ public final class SearchRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(Endpoint.of("GET", "/search", READ, this::search));
   }

@@ -1,13 +1,14 @@
 package io.kodama.feature.signin;
 
-import io.kodama.app.AuthStores;
 import io.kodama.core.auth.AccessTokens;
+import io.kodama.core.auth.AccountName;
 import io.kodama.core.auth.AccountRules;
 import io.kodama.core.auth.Origin;
 import io.kodama.core.auth.Secrets;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.TokenHash;
+import io.kodama.core.store.postgres.PostgresDatabase;
 import io.kodama.core.user.TokenStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.Credentials;
@@ -20,6 +21,7 @@ import io.kodama.feature.signin.password.Passwords;
 import io.kodama.feature.signin.password.Passwords.Choice;
 import io.kodama.feature.signin.password.ResetStore;
 import io.kodama.feature.signin.session.Grant;
+import io.kodama.feature.signin.session.Renewal;
 import io.kodama.feature.signin.session.SignIns;
 import io.kodama.feature.signin.twofactor.SecondSteps;
 import io.kodama.model.DeviceId;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Signing up, in, on and out. Names and passwords given here have passed {@link AccountRules}.
@@ -40,6 +43,7 @@ import java.util.function.LongSupplier;
 public final class Accounts {
 
   private final UserStore users;
+  private final RegistrationStore registrations;
   private final TokenStore tokens;
   private final ResetStore resets;
   private final AccessTokens accessTokens;
@@ -53,31 +57,41 @@ public final class Accounts {
    * @param ids new ids, unique in the system; of users and of families of refresh tokens
    */
   public Accounts(
-      AuthStores stores,
+      PostgresDatabase database,
       AccessTokens accessTokens,
       PasswordHasher hasher,
       AuthConfig config,
       LongSupplier ids,
       InstantSource clock) {
-    this.users = stores.users();
-    this.tokens = stores.tokens();
-    this.resets = stores.resets();
+    this.users = new UserStore(database);
+    this.registrations = new RegistrationStore(database);
+    this.tokens = new TokenStore(database);
+    this.resets = new ResetStore(database);
     this.accessTokens = accessTokens;
     this.passwords = new Passwords(hasher, users);
     this.signIns = new SignIns(users, tokens, accessTokens, config, ids, clock);
-    this.secondSteps = new SecondSteps(stores, accessTokens, config, ids, clock);
+    this.secondSteps = new SecondSteps(database, accessTokens, config, ids, clock);
     this.ids = ids;
     this.clock = clock;
   }
 
+  public boolean exists(String username) {
+    return users.credentials(username).isPresent();
+  }
+
+  /** Returns whether an account could be registered with this grant now. */
+  public boolean admits(Admission admission) {
+    return registrations.admits(admission, clock.instant());
+  }
+
   /** Creates a user and signs in, whoever it is. */
   public SignUp register(String username, String displayName, String password, Origin origin) {
-    return register(new Profile(username, displayName), password, origin, new Admission.Open());
+    return register(new AccountName(username, displayName), password, origin, new Admission.Open());
   }
 
   /** The same for who comes by a right, which is looked at before any work is done. */
-  public SignUp register(Profile profile, String password, Origin origin, Admission admission) {
-    if (!users.admits(admission, clock.instant())) {
+  public SignUp register(AccountName profile, String password, Origin origin, Admission admission) {
+    if (!admits(admission)) {
       return new SignUp.NotAdmitted();
     }
     return switch (passwords.choose(password, profile.username())) {
@@ -89,25 +103,29 @@ public final class Accounts {
 
   /** The same for who has made a passkey and needs no password. */
   public SignUp register(
-      UserId id, Profile profile, NewPasskey passkey, Origin origin, Admission admission) {
+      UserId id, AccountName profile, NewPasskey passkey, Origin origin, Admission admission) {
     Instant now = clock.instant();
     return create(
-        new NewUser(id, profile.username(), profile.displayName(), null, now, passkey),
+        new NewUser(id, profile.username(), profile.displayName(), null, now),
+        passkey,
         origin,
         admission);
   }
 
-  private SignUp create(Profile profile, String hash, Origin origin, Admission admission) {
+  private SignUp create(AccountName profile, String hash, Origin origin, Admission admission) {
     UserId id = new UserId(ids.getAsLong());
     return create(
         new NewUser(id, profile.username(), profile.displayName(), hash, clock.instant()),
+        null,
         origin,
         admission);
   }
 
-  private SignUp create(NewUser user, Origin origin, Admission admission) {
+  private SignUp create(
+      NewUser user, @Nullable NewPasskey passkey, Origin origin, Admission admission) {
     UserId id = user.userId();
-    return switch (users.create(user, admission, new Actor(id, null, origin.network()))) {
+    return switch (registrations.create(
+        user, null, passkey, admission, new Actor(id, null, origin.network()))) {
       case Outcome.Created(User created, List<RoomId> rooms) ->
           signIns
               .begin(created, origin)
@@ -247,9 +265,6 @@ public final class Accounts {
     };
   }
 
-  /** What somebody new is called. */
-  public record Profile(String username, String displayName) {}
-
   /** What came of {@link #register}. */
   public sealed interface SignUp {
 
@@ -327,16 +342,5 @@ public final class Accounts {
 
     /** Too many passwords are being hashed at the moment. */
     record Busy() implements SignIn {}
-  }
-
-  /** What came of {@link #refresh}. */
-  public sealed interface Renewal {
-    record Granted(Grant grant) implements Renewal {}
-
-    /** Unknown, expired or revoked. */
-    record Refused() implements Renewal {}
-
-    /** Used a second time: somebody has a copy, and the family is revoked now. */
-    record Reused(UserId userId) implements Renewal {}
   }
 }

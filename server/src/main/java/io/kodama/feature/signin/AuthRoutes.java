@@ -13,10 +13,11 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Problem.Code;
-import io.kodama.feature.signin.Accounts.Renewal;
+import io.kodama.core.rest.Routes;
 import io.kodama.feature.signin.Accounts.Reset;
 import io.kodama.feature.signin.Accounts.SignIn;
 import io.kodama.feature.signin.session.Grant;
+import io.kodama.feature.signin.session.Renewal;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
 import io.kodama.platform.http.ClientAddress;
@@ -28,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Signing in, on and out. */
-public final class AuthRoutes {
+public final class AuthRoutes implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(AuthRoutes.class);
 
@@ -44,6 +45,7 @@ public final class AuthRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.open("POST", "/auth/login", this::login),

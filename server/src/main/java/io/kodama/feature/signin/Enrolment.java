@@ -2,6 +2,7 @@ package io.kodama.feature.signin;
 
 import io.kodama.core.auth.AccountRules;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.postgres.PostgresDatabase;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.UserStore.User;
@@ -23,16 +24,16 @@ public final class Enrolment {
 
   private static final Duration PASSWORD_WAIT = Duration.ofSeconds(30);
 
-  private final UserStore users;
+  private final RegistrationStore registrations;
   private final PeopleStore people;
   private final Passwords passwords;
   private final LongSupplier ids;
   private final InstantSource clock;
 
-  public Enrolment(UserStore users, PeopleStore people, LongSupplier ids, InstantSource clock) {
-    this.users = users;
-    this.people = people;
-    this.passwords = new Passwords(new PasswordHasher(1, PASSWORD_WAIT), users);
+  public Enrolment(PostgresDatabase database, LongSupplier ids, InstantSource clock) {
+    this.registrations = new RegistrationStore(database);
+    this.people = new PeopleStore(database);
+    this.passwords = new Passwords(new PasswordHasher(1, PASSWORD_WAIT), new UserStore(database));
     this.ids = ids;
     this.clock = clock;
   }
@@ -89,7 +90,7 @@ public final class Enrolment {
       String username, String displayName, @Nullable String hash, boolean admin, Actor by) {
     UserId id = new UserId(ids.getAsLong());
     NewUser user = new NewUser(id, username, displayName, hash, clock.instant());
-    if (!(users.create(user, new Admission.Open(), by)
+    if (!(registrations.create(user, new Admission.Open(), by)
         instanceof Admission.Outcome.Created(User created, _))) {
       return new Outcome.NameTaken();
     }

@@ -1,14 +1,15 @@
 package io.kodama.feature.signin;
 
-import io.kodama.app.AuthStores;
 import io.kodama.core.auth.AccessTokens;
+import io.kodama.core.auth.AccountName;
 import io.kodama.core.auth.Origin;
 import io.kodama.core.auth.Tickets;
 import io.kodama.core.auth.Tickets.Purpose;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.user.TokenStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
-import io.kodama.feature.signin.Accounts.Profile;
 import io.kodama.feature.signin.Admission.Outcome;
 import io.kodama.feature.signin.oidc.IdentityStore;
 import io.kodama.feature.signin.oidc.IdentityStore.Expected;
@@ -51,22 +52,24 @@ public final class Identities {
 
   private final IdentityStore store;
   private final UserStore users;
+  private final RegistrationStore registrations;
   private final SignIns signIns;
   private final Tickets tickets;
   private final LongSupplier ids;
   private final InstantSource clock;
 
   public Identities(
-      IdentityStore store,
-      AuthStores stores,
+      PostgresDatabase database,
       AccessTokens accessTokens,
       AuthConfig config,
       LongSupplier ids,
       InstantSource clock) {
-    this.store = store;
-    this.users = stores.users();
-    this.signIns = new SignIns(users, stores.tokens(), accessTokens, config, ids, clock);
-    this.tickets = accessTokens.tickets(stores.tokens());
+    this.store = new IdentityStore(database);
+    this.registrations = new RegistrationStore(database);
+    TokenStore tokens = new TokenStore(database);
+    this.users = new UserStore(database);
+    this.signIns = new SignIns(users, tokens, accessTokens, config, ids, clock);
+    this.tickets = accessTokens.tickets(tokens);
     this.ids = ids;
     this.clock = clock;
   }
@@ -162,12 +165,12 @@ public final class Identities {
 
   /** Makes a new account that it opens. */
   public SignUp register(
-      Profile profile, OutsideAccount account, Origin origin, Admission admission) {
+      AccountName profile, OutsideAccount account, Origin origin, Admission admission) {
     Instant now = clock.instant();
     UserId id = new UserId(ids.getAsLong());
     NewUser user = new NewUser(id, profile.username(), profile.displayName(), null, now);
-    return switch (users.create(
-        user, identity(account), admission, new Actor(id, null, origin.network()))) {
+    return switch (registrations.create(
+        user, identity(account), null, admission, new Actor(id, null, origin.network()))) {
       case Outcome.Created(_, List<RoomId> rooms) -> new SignUp.Created(id, rooms);
       case Outcome.NameTaken() -> new SignUp.NameTaken();
       case Outcome.IdentityTaken() -> new SignUp.IdentityTaken();

@@ -3,8 +3,8 @@ package io.kodama.feature.signin;
 import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
-import io.kodama.app.ApiAuth;
 import io.kodama.core.api.Arrivals;
+import io.kodama.core.auth.AccountName;
 import io.kodama.core.auth.TeamRules;
 import io.kodama.core.rest.Answer;
 import io.kodama.core.rest.Call;
@@ -13,9 +13,9 @@ import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Links;
 import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Actor;
 import io.kodama.core.user.UserStore.User;
-import io.kodama.feature.signin.Accounts.Profile;
 import io.kodama.feature.signin.Identities.SignUp;
 import io.kodama.feature.signin.oidc.IdentityStore.Given;
 import io.kodama.feature.signin.oidc.IdentityStore.Identity;
@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * they are, and with it signs in, makes an account, or has it open the account they are signed in
  * to.
  */
-public final class IdentityRoutes {
+public final class IdentityRoutes implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(IdentityRoutes.class);
   private static final Duration RETRY = Duration.ofSeconds(5);
@@ -59,15 +59,16 @@ public final class IdentityRoutes {
   private final Links links;
 
   public IdentityRoutes(
-      ApiAuth auth,
+      OpenIdProviders providers,
+      Identities identities,
       TeamRules rules,
       PasswordProof proof,
       SignInLimits limits,
       Arrivals arrivals,
       GroupAccess groups,
       Links links) {
-    this.providers = auth.providers();
-    this.identities = auth.identities();
+    this.providers = providers;
+    this.identities = identities;
     this.rules = rules;
     this.proof = proof;
     this.limits = limits;
@@ -76,6 +77,7 @@ public final class IdentityRoutes {
     this.links = links;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.open("GET", "/auth/providers", this::providers),
@@ -235,9 +237,12 @@ public final class IdentityRoutes {
     DeviceId device = Fields.deviceOrNull(body.deviceId());
     OutsideAccount account = account(body.identity());
     limits.registrationAs(username, call);
-    Admission admission = rules.admission(body.invite(), account.email());
+    Admission admission = Admission.of(rules.now(), body.invite(), account.email());
     return switch (identities.register(
-        new Profile(username, displayName), account, AuthRoutes.origin(call, device), admission)) {
+        new AccountName(username, displayName),
+        account,
+        AuthRoutes.origin(call, device),
+        admission)) {
       case SignUp.Created(UserId user, List<RoomId> rooms) -> {
         Grant grant = enter(call, identities.find(account).orElseThrow(), account, device);
         AccountLog.newAccount(call, username, grant.user().admin());

@@ -1,15 +1,14 @@
 package io.kodama.feature.signin;
 
-import io.kodama.app.ApiAuth;
 import io.kodama.core.api.Arrivals;
+import io.kodama.core.auth.AccountName;
 import io.kodama.core.auth.TeamRules;
 import io.kodama.core.rest.Answer;
 import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Links;
-import io.kodama.core.user.UserStore;
-import io.kodama.feature.signin.Accounts.Profile;
+import io.kodama.core.rest.Routes;
 import io.kodama.feature.signin.Accounts.SignUp;
 import io.kodama.feature.signin.PasskeyRoutes.Offer;
 import io.kodama.feature.signin.passkey.Passkeys;
@@ -17,40 +16,37 @@ import io.kodama.feature.signin.passkey.Passkeys.Newcomer;
 import io.kodama.feature.signin.session.Grant;
 import io.kodama.model.DeviceId;
 import io.kodama.model.RoomId;
-import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Making an account with a passkey, and without a password. */
-public final class PasskeyAccountRoutes {
+public final class PasskeyAccountRoutes implements Routes {
 
   private final Passkeys passkeys;
   private final Accounts accounts;
-  private final UserStore users;
+
   private final TeamRules rules;
   private final SignInLimits limits;
   private final Arrivals arrivals;
   private final Links links;
-  private final InstantSource clock;
 
   public PasskeyAccountRoutes(
-      ApiAuth auth,
-      UserStore users,
+      Passkeys passkeys,
+      Accounts accounts,
       TeamRules rules,
       SignInLimits limits,
       Arrivals arrivals,
-      Links links,
-      InstantSource clock) {
-    this.passkeys = auth.passkeys();
-    this.accounts = auth.accounts();
-    this.users = users;
+      Links links) {
+    this.passkeys = passkeys;
+    this.accounts = accounts;
+
     this.rules = rules;
     this.limits = limits;
     this.arrivals = arrivals;
     this.links = links;
-    this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.open("POST", "/auth/passkeys/account/new", this::prepare),
@@ -73,17 +69,17 @@ public final class PasskeyAccountRoutes {
     String displayName =
         body.displayName() == null ? username : Fields.displayName(body.displayName());
     limits.registrationFrom(call);
-    Admission admission = rules.admission(body.invite());
-    if (!users.admits(admission, clock.instant())) {
+    Admission admission = Admission.of(rules.now(), body.invite());
+    if (!accounts.admits(admission)) {
       throw RegistrationRoutes.notAdmitted(admission);
     }
-    if (users.credentials(username).isPresent()) {
+    if (accounts.exists(username)) {
       throw RegistrationRoutes.nameTaken();
     }
     return Answer.ok(
         Offer.of(
             passkeys.toBegin(
-                new Profile(username, displayName), links.origin(call), rules.now().name())));
+                new AccountName(username, displayName), links.origin(call), rules.now().name())));
   }
 
   private Answer register(Call call) {
@@ -92,7 +88,7 @@ public final class PasskeyAccountRoutes {
     String credential = Fields.required(body.credential(), "credential");
     DeviceId device = Fields.deviceOrNull(body.deviceId());
     limits.registrationFrom(call);
-    Admission admission = rules.admission(body.invite());
+    Admission admission = Admission.of(rules.now(), body.invite());
     Newcomer newcomer =
         passkeys
             .newcomer(links.origin(call), ticket, credential, call.client())

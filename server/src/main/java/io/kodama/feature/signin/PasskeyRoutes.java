@@ -3,7 +3,6 @@ package io.kodama.feature.signin;
 import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
-import io.kodama.app.ApiAuth;
 import io.kodama.core.auth.TeamRules;
 import io.kodama.core.rest.Answer;
 import io.kodama.core.rest.Call;
@@ -12,6 +11,7 @@ import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Links;
 import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.signin.passkey.Ceremony;
@@ -26,7 +26,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Signing in with a passkey; making and removing them. */
-public final class PasskeyRoutes {
+public final class PasskeyRoutes implements Routes {
 
   private final Passkeys passkeys;
   private final Identities identities;
@@ -37,14 +37,15 @@ public final class PasskeyRoutes {
   private final Links links;
 
   public PasskeyRoutes(
-      ApiAuth auth,
+      Passkeys passkeys,
+      Identities identities,
       UserStore users,
       TeamRules rules,
       PasswordProof proof,
       SignInLimits limits,
       Links links) {
-    this.passkeys = auth.passkeys();
-    this.identities = auth.identities();
+    this.passkeys = passkeys;
+    this.identities = identities;
     this.users = users;
     this.rules = rules;
     this.proof = proof;
@@ -52,6 +53,7 @@ public final class PasskeyRoutes {
     this.links = links;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.open("POST", "/auth/passkeys/options", this::toUse),

@@ -1,6 +1,5 @@
 package io.kodama.feature.signin;
 
-import io.kodama.app.ApiAuth;
 import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Limits;
@@ -24,10 +23,11 @@ public final class PasswordProof {
   private final Limits limits;
   private final Links links;
 
-  public PasswordProof(ApiAuth auth, Limits limits, Links links) {
-    this.accounts = auth.accounts();
-    this.identities = auth.identities();
-    this.passkeys = auth.passkeys();
+  public PasswordProof(
+      Accounts accounts, Identities identities, Passkeys passkeys, Limits limits, Links links) {
+    this.accounts = accounts;
+    this.identities = identities;
+    this.passkeys = passkeys;
     this.limits = limits;
     this.links = links;
   }

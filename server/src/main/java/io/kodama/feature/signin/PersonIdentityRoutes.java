@@ -4,7 +4,6 @@ import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 import static io.kodama.core.rest.Permission.ADMIN_READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.app.ApiAuth;
 import io.kodama.core.auth.AccountRules;
 import io.kodama.core.rest.Answer;
 import io.kodama.core.rest.Call;
@@ -12,6 +11,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.signin.oidc.IdentityStore.Expected;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Which accounts at companies' providers open somebody's account, for administrators to say and to
  * end.
  */
-public final class PersonIdentityRoutes {
+public final class PersonIdentityRoutes implements Routes {
 
   private static final int MAX_SUBJECT = 255;
 
@@ -37,12 +37,13 @@ public final class PersonIdentityRoutes {
   private final OpenIdProviders providers;
   private final UserStore users;
 
-  public PersonIdentityRoutes(ApiAuth auth, UserStore users) {
-    this.identities = auth.identities();
-    this.providers = auth.providers();
+  public PersonIdentityRoutes(Identities identities, OpenIdProviders providers, UserStore users) {
+    this.identities = identities;
+    this.providers = providers;
     this.users = users;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/admin/users/:user_id/identities", ADMIN_READ, this::list),

@@ -3,13 +3,13 @@ package io.kodama.feature.signin;
 import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 import static io.kodama.core.rest.Permission.ADMIN_READ;
 
-import io.kodama.app.ApiAuth;
 import io.kodama.core.audit.AuditStore;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.rest.Answer;
 import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Credential;
 import io.kodama.feature.signin.SignInRoutes.SignInView;
 import io.kodama.feature.signin.SignInRoutes.SignIns;
@@ -19,7 +19,7 @@ import java.time.InstantSource;
 import java.util.List;
 
 /** Where somebody is signed in, for administrators to see and to end. */
-public final class PersonSignInRoutes {
+public final class PersonSignInRoutes implements Routes {
 
   /** What an administrator asks with is not one of the sign-ins that are shown as their own. */
   private static final long NONE = 0;
@@ -29,13 +29,15 @@ public final class PersonSignInRoutes {
   private final AuditStore audit;
   private final InstantSource clock;
 
-  public PersonSignInRoutes(ApiAuth auth, AuditStore audit, InstantSource clock) {
-    this.accounts = auth.accounts();
-    this.credentials = auth.credentials();
+  public PersonSignInRoutes(
+      Accounts accounts, CredentialRegistry credentials, AuditStore audit, InstantSource clock) {
+    this.accounts = accounts;
+    this.credentials = credentials;
     this.audit = audit;
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/admin/users/:user_id/sign-ins", ADMIN_READ, this::list),

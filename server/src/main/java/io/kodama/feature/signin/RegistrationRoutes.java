@@ -1,19 +1,19 @@
 package io.kodama.feature.signin;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.app.PeoplePorts;
 import io.kodama.core.api.Arrivals;
+import io.kodama.core.api.SettingsUpdate;
+import io.kodama.core.auth.AccountName;
 import io.kodama.core.auth.TeamRules;
 import io.kodama.core.rest.Answer;
 import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
+import io.kodama.core.rest.Json;
 import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Actor;
-import io.kodama.core.user.UserStore;
-import io.kodama.feature.admin.SettingsRoutes;
-import io.kodama.feature.signin.Accounts.Profile;
 import io.kodama.feature.signin.Accounts.SignUp;
 import io.kodama.feature.signin.AuthRoutes.Session;
 import io.kodama.feature.signin.session.Grant;
@@ -22,37 +22,33 @@ import io.kodama.model.RoomId;
 import io.kodama.platform.config.TeamChoices;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamConfig.Registration;
-import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Who may come, and how they do: the first person of a server, the invited, and everybody. */
-public final class RegistrationRoutes {
+public final class RegistrationRoutes implements Routes {
 
-  private final UserStore users;
   private final Accounts accounts;
   private final TeamRules rules;
   private final boolean sendsLetters;
   private final SignInLimits limits;
   private final Arrivals arrivals;
-  private final InstantSource clock;
 
   public RegistrationRoutes(
-      UserStore users,
       Accounts accounts,
-      PeoplePorts people,
+      TeamRules rules,
+      boolean sendsLetters,
       SignInLimits limits,
-      Arrivals arrivals,
-      InstantSource clock) {
-    this.users = users;
+      Arrivals arrivals) {
+
     this.accounts = accounts;
-    this.rules = people.rules();
-    this.sendsLetters = people.letters().isPresent();
+    this.rules = rules;
+    this.sendsLetters = sendsLetters;
     this.limits = limits;
     this.arrivals = arrivals;
-    this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.open("GET", "/server", this::look),
@@ -83,7 +79,7 @@ public final class RegistrationRoutes {
     }
 
     TeamChoices choices() {
-      return new SettingsRoutes.Change(
+      return new SettingsUpdate(
               name, registration, null, null, null, null, null, null, null, null, null)
           .choices();
     }
@@ -105,15 +101,15 @@ public final class RegistrationRoutes {
 
   private Answer look(Call call) {
     TeamConfig now = rules.now();
-    boolean first = users.admits(new Admission.First(), clock.instant());
+    boolean first = accounts.admits(new Admission.First());
     return Answer.ok(
         new Door(
             now.name(),
-            SettingsRoutes.wire(now.registration()),
+            Json.wireName(now.registration()),
             first,
             sendsLetters,
             now.registration() == Registration.OPEN ? now.emailDomains() : List.of(),
-            first ? SettingsRoutes.names(rules.fixed()) : List.of()));
+            first ? SettingsUpdate.names(rules.fixed()) : List.of()));
   }
 
   /** Of several who do this at once, one is let in. */
@@ -135,7 +131,7 @@ public final class RegistrationRoutes {
   private Answer register(Call call) {
     limits.registrationFrom(call);
     NewAccount body = call.body(NewAccount.class);
-    Admission admission = rules.admission(body.invite());
+    Admission admission = Admission.of(rules.now(), body.invite());
     return switch (signUp(call, body, admission)) {
       case SignUp.Granted(Grant grant, List<RoomId> rooms) -> {
         arrivals.tell(grant.user().userId(), rooms);
@@ -155,7 +151,7 @@ public final class RegistrationRoutes {
     limits.registrationAs(username, call);
     SignUp signUp =
         accounts.register(
-            new Profile(username, displayName),
+            new AccountName(username, displayName),
             password,
             AuthRoutes.origin(call, device),
             admission);

@@ -4,7 +4,6 @@ import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
-import io.kodama.app.ApiAuth;
 import io.kodama.core.audit.AuditStore;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.auth.TeamRules;
@@ -15,6 +14,7 @@ import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Limits;
 import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.signin.session.Grant;
@@ -29,7 +29,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A code after the password: to set it up, to sign in with it, and to do without it again. */
-public final class SecondStepRoutes {
+public final class SecondStepRoutes implements Routes {
 
   private final SecondSteps secondSteps;
   private final Accounts accounts;
@@ -42,7 +42,8 @@ public final class SecondStepRoutes {
   private final InstantSource clock;
 
   public SecondStepRoutes(
-      ApiAuth auth,
+      SecondSteps secondSteps,
+      Accounts accounts,
       UserStore users,
       TeamRules rules,
       PasswordProof proof,
@@ -50,8 +51,8 @@ public final class SecondStepRoutes {
       SignInLimits signInLimits,
       AuditStore audit,
       InstantSource clock) {
-    this.secondSteps = auth.secondSteps();
-    this.accounts = auth.accounts();
+    this.secondSteps = secondSteps;
+    this.accounts = accounts;
     this.users = users;
     this.rules = rules;
     this.proof = proof;
@@ -61,6 +62,7 @@ public final class SecondStepRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.open("POST", "/auth/second-step/sign-in", this::signIn),

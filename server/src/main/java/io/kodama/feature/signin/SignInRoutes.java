@@ -3,7 +3,6 @@ package io.kodama.feature.signin;
 import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
-import io.kodama.app.ApiAuth;
 import io.kodama.core.rest.Answer;
 import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
@@ -11,6 +10,7 @@ import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Limits;
 import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Credential;
 import io.kodama.core.user.TokenStore.SignIn;
 import io.kodama.feature.signin.session.CredentialRegistry;
@@ -21,20 +21,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Where a user is signed in, and how to end that; the password. */
-public final class SignInRoutes {
+public final class SignInRoutes implements Routes {
 
   private final Accounts accounts;
   private final CredentialRegistry credentials;
   private final PasswordProof proof;
   private final Limits limits;
 
-  public SignInRoutes(ApiAuth auth, PasswordProof proof, Limits limits) {
-    this.accounts = auth.accounts();
-    this.credentials = auth.credentials();
+  public SignInRoutes(
+      Accounts accounts, CredentialRegistry credentials, PasswordProof proof, Limits limits) {
+    this.accounts = accounts;
+    this.credentials = credentials;
     this.proof = proof;
     this.limits = limits;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/auth/sign-ins", USER_READ, this::list),

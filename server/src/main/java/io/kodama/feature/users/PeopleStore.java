@@ -10,7 +10,6 @@ import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.store.postgres.Part;
 import io.kodama.core.store.postgres.PostgresDatabase;
 import io.kodama.core.store.postgres.Remote;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.Message;
@@ -21,6 +20,7 @@ import io.kodama.platform.db.Query;
 import io.kodama.platform.db.SearchKey;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -69,7 +69,7 @@ public final class PeopleStore {
             connection -> {
               try (Query statement = LIST.on(connection)) {
                 statement.set("before", before);
-                statement.set("part", Rows.key(part));
+                statement.set("part", SqlValues.key(part));
                 statement.set("folded", SearchKey.part(part));
                 statement.set("limit", limit + 1);
                 return statement.all(PeopleStore::person);
@@ -81,10 +81,10 @@ public final class PeopleStore {
 
   private static Person person(ResultSet row) throws SQLException {
     return new Person(
-        Rows.user(row),
+        UserStore.readUser(row),
         row.getString(6),
         row.getBoolean(7),
-        Rows.instantOrNull(row, 8),
+        SqlValues.instantOrNull(row, 8),
         row.getBoolean(9));
   }
 
@@ -94,7 +94,7 @@ public final class PeopleStore {
         "find known addresses",
         connection -> {
           try (Query statement = KNOWN.on(connection)) {
-            statement.setTexts("emails", emails, Rows::key);
+            statement.setTexts("emails", emails, SqlValues::key);
             statement.set("now", now);
             Map<String, Known> known = new HashMap<>();
             statement.all(

@@ -9,9 +9,9 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Limits;
 import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.Picture;
-import io.kodama.feature.users.UserRoutes.Self;
 import io.kodama.model.UserId;
 import io.kodama.platform.image.SquarePictures;
 import io.kodama.platform.image.SquarePictures.Outcome;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Pictures of people. Whoever knows the address of one may see it, so that pages can show it; it
  * cannot be guessed, and is another one for another picture.
  */
-public final class PictureRoutes {
+public final class PictureRoutes implements Routes {
 
   /** A photograph as phones take them. */
   public static final int MAX_BODY = 12 * 1024 * 1024;
@@ -54,6 +54,7 @@ public final class PictureRoutes {
     this.limits = limits;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.upload("PUT", "/users/me/picture", WRITE, MAX_BODY, this::put),
@@ -92,7 +93,7 @@ public final class PictureRoutes {
   }
 
   private Answer replace(UserId user, @Nullable Picture picture) {
-    return Answer.ok(Self.of(profiles.setPicture(user, picture).orElseThrow(UserRoutes::gone)));
+    return Answer.ok(Self.of(profiles.setPicture(user, picture).orElseThrow(Problem::userDeleted)));
   }
 
   private Answer show(Call call) {

@@ -7,6 +7,7 @@ import io.kodama.core.rest.Answer;
 import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.feature.users.PeopleStore.Known;
 import io.kodama.feature.users.csv.Encoding;
 import io.kodama.feature.users.csv.Roster;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists of people who are to be invited, read before anything happens. */
-public final class RosterRoutes {
+public final class RosterRoutes implements Routes {
 
   /** In bytes. */
   private static final int LONGEST = 1024 * 1024;
@@ -30,6 +31,7 @@ public final class RosterRoutes {
     this.people = people;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(Endpoint.of("POST", "/admin/people/preview", ADMIN_MANAGE, this::preview));
   }

@@ -3,8 +3,7 @@ package io.kodama.feature.users;
 import static io.kodama.core.rest.Permission.READ;
 import static io.kodama.core.rest.Permission.WRITE;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.kodama.app.ApiPorts;
+import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.RoomViews;
 import io.kodama.core.api.RoomViews.UserView;
 import io.kodama.core.presence.Presence;
@@ -15,9 +14,8 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Limits;
 import io.kodama.core.rest.Problem;
-import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.Routes;
 import io.kodama.core.rest.Waits;
-import io.kodama.core.store.Profile;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.Change;
 import io.kodama.core.user.ProfileStore.Person;
@@ -33,7 +31,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Users and whether they are online. */
-public final class UserRoutes {
+public final class UserRoutes implements Routes {
 
   private static final Duration PRESENCE_WAIT = Duration.ofSeconds(2);
 
@@ -44,15 +42,17 @@ public final class UserRoutes {
   private final Limits limits;
   private final InstantSource clock;
 
-  public UserRoutes(ApiPorts ports, RoomViews views, Limits limits, InstantSource clock) {
-    this.users = ports.users();
-    this.profiles = ports.profiles();
-    this.presence = ports.presence();
+  public UserRoutes(
+      CoreStores stores, Presence presence, RoomViews views, Limits limits, InstantSource clock) {
+    this.users = stores.users();
+    this.profiles = stores.profiles();
+    this.presence = presence;
     this.views = views;
     this.limits = limits;
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/users/me", READ, this::me),
@@ -60,29 +60,6 @@ public final class UserRoutes {
         Endpoint.of("GET", "/users", READ, this::search),
         Endpoint.of("GET", "/users/:user_id", READ, this::one),
         Endpoint.of("GET", "/users/:user_id/presence", READ, this::presence));
-  }
-
-  /**
-   * @param profile its fields are the user's
-   */
-  public record Self(
-      UserId userId,
-      String username,
-      String displayName,
-      boolean admin,
-      Instant createdAt,
-      @JsonUnwrapped Profile profile) {
-
-    public static Self of(Person person) {
-      User user = person.user();
-      return new Self(
-          user.userId(),
-          user.username(),
-          user.displayName(),
-          user.admin(),
-          user.createdAt(),
-          person.profile());
-    }
   }
 
   public record Wanted(
@@ -111,14 +88,15 @@ public final class UserRoutes {
   }
 
   private Answer me(Call call) {
-    User user = users.find(call.userId()).orElseThrow(UserRoutes::gone);
+    User user = users.find(call.userId()).orElseThrow(Problem::userDeleted);
     return Answer.ok(Self.of(new Person(user, profiles.profile(user.userId()))));
   }
 
   private Answer change(Call call) {
     Change change = call.body(Wanted.class).change(clock.instant());
     limits.profileBy(call.userId());
-    return Answer.ok(Self.of(profiles.change(call.userId(), change).orElseThrow(UserRoutes::gone)));
+    return Answer.ok(
+        Self.of(profiles.change(call.userId(), change).orElseThrow(Problem::userDeleted)));
   }
 
   private Answer search(Call call) {
@@ -141,9 +119,5 @@ public final class UserRoutes {
 
   private User existing(Call call) {
     return users.find(call.userInPath()).orElseThrow(() -> Problem.notFound("user"));
-  }
-
-  public static Problem gone() {
-    return Problem.of(Code.UNAUTHENTICATED, "the user of this token is no more");
   }
 }

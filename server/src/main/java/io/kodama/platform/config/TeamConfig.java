@@ -100,4 +100,7 @@ public record TeamConfig(
     return emailDomains.contains(
         email.substring(email.lastIndexOf('@') + 1).toLowerCase(Locale.ROOT));
   }
+
+  /** The longest retention period that can be set, in days. */
+  public static final int MAX_RETENTION_DAYS = 36_500;
 }

@@ -1,6 +1,5 @@
 package io.kodama.platform.db;
 
-import io.kodama.core.store.postgres.Rows;
 import java.nio.ByteBuffer;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -67,7 +66,7 @@ public final class Query implements AutoCloseable {
   }
 
   public void set(String name, @Nullable Instant value) throws SQLException {
-    set(name, place -> statement.setObject(place, value == null ? null : Rows.time(value)));
+    set(name, place -> statement.setObject(place, value == null ? null : SqlValues.time(value)));
   }
 
   public void set(String name, @Nullable LocalTime value) throws SQLException {

@@ -1,7 +1,5 @@
 package io.kodama.platform.db;
 
-import io.kodama.core.store.postgres.FileRow;
-import io.kodama.core.store.postgres.Rows;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -28,13 +26,7 @@ public record Sql(String text, Map<String, List<Integer>> places) {
 
   private static final String NAME = "-- name: ";
 
-  /**
-   * What {@code {details}} stands for: all that a message is besides its text, of a row {@code c}
-   * of {@code message_changes}, as {@link Rows#changedMessage} reads it.
-   */
-  private static final String DETAILS =
-      "c.seq, c.rev, c.edited_at, c.pinned_at, c.reactions, c.quote_seq, c.thread_seq, c.in_room,"
-          + " c.quiet, c.mentions, c.replies, c.files, c.buttons";
+  private static final Map<String, String> FRAGMENTS = all("fragments");
 
   /** {@code :name}, but not the type in {@code ::type}. */
   private static final Pattern PARAMETER = Pattern.compile("(?<!:):([a-z_]+)");
@@ -48,7 +40,7 @@ public record Sql(String text, Map<String, List<Integer>> places) {
     if (text == null) {
       throw new IllegalStateException("no statement " + name + " in sql/" + file + ".sql");
     }
-    return parse(text);
+    return parse(expand(text));
   }
 
   /** Several statements that are sent together. */
@@ -82,9 +74,17 @@ public record Sql(String text, Map<String, List<Integer>> places) {
         statements.merge(name, line, (above, next) -> above.isEmpty() ? next : above + "\n" + next);
       }
     }
-    statements.replaceAll(
-        (_, text) -> text.replace("{details}", DETAILS).replace("{file}", FileRow.FIELDS));
+
     return statements;
+  }
+
+  public
+  /** Replaces each <code>{name}</code> with that column list from {@code fragments.sql}. */
+  static String expand(String text) {
+    for (Map.Entry<String, String> fragment : FRAGMENTS.entrySet()) {
+      text = text.replace("{" + fragment.getKey() + "}", fragment.getValue());
+    }
+    return text;
   }
 
   public static Sql parse(String text) {

@@ -2,9 +2,8 @@ package io.kodama.platform.db;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.PostgresDatabase.Work;
 import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.db.Database.Work;
 import io.kodama.platform.telemetry.Metrics;
 import io.kodama.platform.telemetry.Metrics.AskedStandby;
 import java.sql.Connection;
@@ -55,7 +54,7 @@ public final class Standby implements AutoCloseable {
     } catch (SQLException e) {
       LOG.debug("the standby is unreachable; it is checked when it connects: {}", e.getMessage());
     }
-    HikariConfig connections = PostgresDatabase.connections(impatient, connector, "kodama-standby");
+    HikariConfig connections = Database.connections(impatient, connector, "kodama-standby");
     connections.setReadOnly(true);
     connections.setAutoCommit(true);
     this.pool = new HikariDataSource(connections);

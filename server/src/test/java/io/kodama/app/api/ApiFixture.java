@@ -2,12 +2,9 @@ package io.kodama.app.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.app.ApiAuth;
-import io.kodama.app.ApiPorts;
-import io.kodama.app.AuthStores;
-import io.kodama.app.PeoplePorts;
+import io.kodama.app.Features;
+import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.ServerFacts;
-import io.kodama.core.audit.AuditStore;
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.auth.ApiKeyWatch;
 import io.kodama.core.auth.ApiKeys;
@@ -16,37 +13,36 @@ import io.kodama.core.auth.Revocations;
 import io.kodama.core.auth.SigningKeys;
 import io.kodama.core.auth.TeamRules;
 import io.kodama.core.balance.memory.OnlyWorker;
+import io.kodama.core.delivery.Delivery;
 import io.kodama.core.delivery.memory.MemoryDelivery;
+import io.kodama.core.feature.Adapters;
+import io.kodama.core.feature.ApiContext;
+import io.kodama.core.feature.CoreServices;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.memory.MemoryIngestLog;
-import io.kodama.core.intake.Intake;
-import io.kodama.core.intake.StoredDelay;
+import io.kodama.core.live.LiveBus;
 import io.kodama.core.live.memory.MemoryLiveBus;
+import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.memory.MemoryPresence;
+import io.kodama.core.receipts.DeliveryReceipts;
+import io.kodama.core.receipts.memory.MemoryReceipts;
 import io.kodama.core.rest.Api;
 import io.kodama.core.rest.ApiSettings;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.room.CursorStore;
-import io.kodama.core.room.MemberStateStore;
 import io.kodama.core.room.PostgresRoomStore;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
+import io.kodama.core.store.Right;
 import io.kodama.core.store.RoomStore.NewRoom;
-import io.kodama.core.store.postgres.MentionStore;
-import io.kodama.core.store.postgres.PostgresChangeStore;
 import io.kodama.core.store.postgres.PostgresDatabase;
 import io.kodama.core.store.postgres.PostgresMessageStore;
 import io.kodama.core.store.postgres.TestPostgres;
-import io.kodama.core.store.postgres.ThreadStore;
-import io.kodama.core.user.ExternalIdStore;
-import io.kodama.core.user.ProfileStore;
-import io.kodama.core.user.SettingsStore;
 import io.kodama.core.user.TokenStore;
-import io.kodama.core.user.TokenStore.Right;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.core.worker.Worker;
+import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.feature.attachments.FileFigureStore;
 import io.kodama.feature.attachments.FileLinks;
 import io.kodama.feature.attachments.FilePorts;
@@ -55,59 +51,35 @@ import io.kodama.feature.attachments.Quotas;
 import io.kodama.feature.attachments.Receiver;
 import io.kodama.feature.attachments.UploadStore;
 import io.kodama.feature.attachments.Uploads;
-import io.kodama.feature.compliance.ArchiveStore;
-import io.kodama.feature.compliance.HoldStore;
-import io.kodama.feature.compliance.PostgresRetentionStore;
-import io.kodama.feature.email.LetterStore;
+import io.kodama.feature.email.EmailFeature;
 import io.kodama.feature.email.Mailer;
-import io.kodama.feature.emoji.EmojiStore;
+import io.kodama.feature.importexport.ImportExportFeature;
 import io.kodama.feature.importexport.NoMoves;
-import io.kodama.feature.integrations.bots.BotStore;
-import io.kodama.feature.integrations.bots.Bots;
+import io.kodama.feature.integrations.IntegrationsFeature;
 import io.kodama.feature.integrations.bots.Programs;
 import io.kodama.feature.integrations.bots.TestPrograms;
-import io.kodama.feature.integrations.incoming.WebhookStore;
-import io.kodama.feature.integrations.incoming.Webhooks;
-import io.kodama.feature.integrations.outgoing.ListenerStore;
-import io.kodama.feature.invitations.Invitations;
-import io.kodama.feature.invitations.InviteStore;
-import io.kodama.feature.mcp.AssistantStore;
-import io.kodama.feature.mcp.Assistants;
-import io.kodama.feature.notifications.PushOffer;
-import io.kodama.feature.notifications.store.DeviceStore;
-import io.kodama.feature.rooms.RoomCareStore;
-import io.kodama.feature.saved.SavedStore;
 import io.kodama.feature.search.Finder;
 import io.kodama.feature.search.Indexes;
 import io.kodama.feature.search.PostgresSearchStore;
+import io.kodama.feature.search.SearchFeature;
 import io.kodama.feature.search.SearchStore;
 import io.kodama.feature.search.index.lucene.LuceneShelf;
 import io.kodama.feature.signin.Accounts;
 import io.kodama.feature.signin.Accounts.SignUp;
-import io.kodama.feature.signin.Identities;
-import io.kodama.feature.signin.oidc.IdentityStore;
-import io.kodama.feature.signin.oidc.OpenIdProviders;
-import io.kodama.feature.signin.passkey.PasskeyStore;
-import io.kodama.feature.signin.passkey.Passkeys;
-import io.kodama.feature.signin.password.ResetCodes;
-import io.kodama.feature.signin.password.ResetStore;
+import io.kodama.feature.signin.SignInFeature;
+import io.kodama.feature.signin.password.PasswordHasher;
 import io.kodama.feature.signin.password.TestPasswords;
 import io.kodama.feature.signin.session.CredentialRegistry;
 import io.kodama.feature.signin.session.CredentialRegistry.Issue;
-import io.kodama.feature.signin.session.CredentialStore;
 import io.kodama.feature.signin.session.Grant;
-import io.kodama.feature.signin.twofactor.SecondStepStore;
-import io.kodama.feature.signin.twofactor.SecondSteps;
-import io.kodama.feature.users.People;
-import io.kodama.feature.users.PeopleStore;
-import io.kodama.model.PushKind;
+import io.kodama.feature.users.UsersFeature;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.blob.FileVault;
 import io.kodama.platform.blob.UploadParts;
 import io.kodama.platform.blob.folder.FolderVault;
-import io.kodama.platform.config.AuthConfig;
+import io.kodama.platform.config.ConfigSources;
 import io.kodama.platform.config.IngestConfig;
 import io.kodama.platform.config.Network;
 import io.kodama.platform.config.Origins;
@@ -116,6 +88,7 @@ import io.kodama.platform.config.ProviderConfig;
 import io.kodama.platform.config.Rate;
 import io.kodama.platform.config.TeamChoices;
 import io.kodama.platform.config.WorkerConfig;
+import io.kodama.platform.http.Readiness;
 import io.kodama.platform.ids.IdGenerator;
 import io.kodama.platform.ids.NodeNumber;
 import io.kodama.platform.image.Previews;
@@ -125,7 +98,10 @@ import io.kodama.platform.operations.Samples;
 import io.kodama.platform.operations.Upkeep;
 import io.kodama.platform.operations.memory.MemorySampleBoard;
 import io.kodama.platform.outbound.Reach;
+import io.kodama.platform.ratelimit.RateLimiter;
 import io.kodama.platform.ratelimit.memory.MemoryRateLimiter;
+import io.kodama.platform.runtime.Lifecycle;
+import io.kodama.platform.runtime.StartFailure;
 import io.kodama.platform.telemetry.Metrics;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
@@ -140,7 +116,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -182,6 +157,22 @@ public final class ApiFixture {
   private static final InstantSource CLOCK = InstantSource.system();
   private static final Rate HARDLY_LIMITED = Rate.perSecond(1_000_000, 1_000_000);
 
+  private static final Map<String, String> SETTINGS =
+      Map.of(
+          "api-key",
+          CONFIGURED_KEY,
+          "http.public-url",
+          "https://chat.example",
+          "mail.host",
+          "mail.example",
+          "mail.from",
+          "chat@chat.example",
+          "push.log",
+          "true",
+          "push.fcm-key-file",
+          "unused.json");
+
+  private final PasswordHasher hasher = TestPasswords.fastHasher();
   private final AtomicInteger names = new AtomicInteger();
   private final ApiDescription description = new ApiDescription();
   private final Metrics metrics = new Metrics();
@@ -195,8 +186,7 @@ public final class ApiFixture {
       new MemoryIngestLog(new IngestConfig(4, 20_000, 1 << 24, 500, 1 << 18, TIMEOUT), metrics);
   private final Accounts accounts;
   private final CredentialRegistry credentials;
-  private final SecondSteps secondSteps;
-  private final Identities identities;
+  private final EmailFeature email;
   private final Person admin;
   private final Programs programs = TestPrograms.withTimeout(TIMEOUT, LOOPBACK);
   private volatile @Nullable Instant twoFactorTime;
@@ -205,9 +195,8 @@ public final class ApiFixture {
   public final PostgresRoomStore rooms = new PostgresRoomStore(database);
   public final PostgresMessageStore messages = new PostgresMessageStore(database, ids);
   public final Revocations revocations = new Revocations(Duration.ofHours(1), CLOCK);
-  private final Bots bots = new Bots(new BotStore(database), ids, CLOCK);
-  public final AccessTokens tokens =
-      new AccessTokens(SigningKeys.ephemeral(), revocations, CLOCK).with(bots);
+
+  public final AccessTokens tokens = new AccessTokens(SigningKeys.ephemeral(), revocations, CLOCK);
   public final ApiKeys apiKeys = new ApiKeys(tokenStore, Optional.of(CONFIGURED_KEY), CLOCK);
   public final ApiKeyWatch apiKeyWatch = new ApiKeyWatch(tokenStore);
   public final MemoryLiveBus live = new MemoryLiveBus(1_000, 256 * 1024, System::nanoTime);
@@ -244,32 +233,12 @@ public final class ApiFixture {
   private final Finder finder = finder();
 
   private ApiFixture() {
-    AuthConfig config =
-        new AuthConfig(
-            Path.of("unused"),
-            Duration.ofHours(1),
-            Duration.ofDays(30),
-            Optional.of(CONFIGURED_KEY),
-            List.of(),
-            HARDLY_LIMITED,
-            HARDLY_LIMITED);
-    AuthStores stores =
-        new AuthStores(
-            users,
-            tokenStore,
-            new ResetStore(database),
-            new SecondStepStore(database),
-            new CredentialStore(database));
-    credentials = new CredentialRegistry(stores, tokens, config.accessTtl(), ids, CLOCK);
-    secondSteps =
-        new SecondSteps(
-            stores,
-            tokens,
-            config,
-            ids,
-            () -> Objects.requireNonNullElseGet(twoFactorTime, CLOCK::instant));
-    identities = new Identities(new IdentityStore(database), stores, tokens, config, ids, CLOCK);
-    accounts = new Accounts(stores, tokens, TestPasswords.fastHasher(), config, ids, CLOCK);
+    Options defaults = new Options();
+    Features features = features(core(defaults), defaults);
+    accounts = features.get(SignInFeature.class).accounts();
+    credentials = features.get(SignInFeature.class).credentials();
+    email = features.get(EmailFeature.class);
+    tokens.addVerifier(features.get(IntegrationsFeature.class).bots());
     delivery.open(heard);
     Worker worker =
         new Worker(
@@ -309,7 +278,8 @@ public final class ApiFixture {
         rooms,
         messages,
         4 * 1024,
-        new PushOffer(EnumSet.of(PushKind.WEBPUSH, PushKind.FCM, PushKind.LOG), "BKey"));
+        TIMEOUT,
+        TIMEOUT);
   }
 
   /** The parts in which servers differ. Each field starts with the value of the shared server. */
@@ -376,10 +346,6 @@ public final class ApiFixture {
     twoFactorTime = time;
   }
 
-  private TeamRules rules(TeamChoices fixed) {
-    return new TeamRules(new SettingsStore(database), fixed, CLOCK);
-  }
-
   private ApiClient serve(Api api) {
     try {
       int port =
@@ -403,68 +369,87 @@ public final class ApiFixture {
   }
 
   private Api api(Options options) {
-    TeamRules rules = rules(options.fixed);
-    return new Api(
-        new ApiPorts(
-            users,
-            new ProfileStore(database),
-            rooms,
-            new RoomCareStore(database),
-            messages,
-            new PostgresChangeStore(database),
-            new CursorStore(database),
-            new SavedStore(database),
-            new MentionStore(database),
-            new MemberStateStore(database),
-            new ThreadStore(database),
-            new DeviceStore(database),
-            new PostgresRetentionStore(database),
-            new HoldStore(database),
-            new ArchiveStore(database),
-            new EmojiStore(database),
-            new ExternalIdStore(database),
-            new Intake(
-                options.log,
-                new StoredDelay(
-                    options.log.partitions(), options.maxQueueDelay, messages, System::nanoTime),
-                messages,
-                CLOCK,
-                metrics.traces()),
+    CoreServices core = core(options);
+    ApiSettings base = options.settings;
+    ApiSettings settings =
+        new ApiSettings(
+            base.maxRequests(),
+            base.trustedProxy(),
+            base.origins(),
+            base.publicUrl(),
+            base.basePath(),
+            base.receiptTimeout(),
+            base.accessTtl(),
+            base.login(),
+            base.rooms(),
+            base.messages(),
+            base.eventBytes(),
+            options.maxQueueDelay,
+            options.linger);
+    try {
+      return ApiContext.createApi(
+          core,
+          features(core, options).all(),
+          settings,
+          new Facts(samples),
+          options.handlerThreads);
+    } catch (StartFailure e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private CoreServices core(Options options) {
+
+    CoreStores stores = CoreStores.on(database, ids);
+    return new CoreServices(
+        new ConfigSources().flags(SETTINGS).load(),
+        stores,
+        new MemoryAdapters(
+            options.log,
             delivery,
             presence,
             live,
-            new MemoryRateLimiter(options.rateLimitNanos),
-            Optional.of(finder),
-            files(rules, options.vault),
-            new NoMoves(),
-            new PeoplePorts(
-                rules,
-                new Invitations(new InviteStore(database), ids, CLOCK),
-                new People(new PeopleStore(database), revocations, CLOCK),
-                new ResetCodes(new ResetStore(database), CLOCK),
-                new Webhooks(new WebhookStore(database), ids, CLOCK),
-                bots,
-                options.programs,
-                new Assistants(new AssistantStore(database), revocations, ids, CLOCK),
-                new ListenerStore(database),
-                new AuditStore(database),
-                Optional.of(new LetterStore(database)))),
-        new ApiAuth(
-            accounts,
-            credentials,
-            tokens,
-            apiKeys,
-            secondSteps,
-            identities,
-            new OpenIdProviders(options.providers, tokens.tickets(tokenStore), CLOCK),
-            new Passkeys(new PasskeyStore(database), tokens.tickets(tokenStore), ids, CLOCK)),
-        options.settings,
-        new Facts(samples),
-        options.handlerThreads,
+            new MemoryReceipts(System::nanoTime),
+            new MemoryRateLimiter(options.rateLimitNanos)),
+        tokens,
+        revocations,
+        new TeamRules(stores.settings(), options.fixed, CLOCK),
         ids,
         CLOCK,
-        options.linger);
+        metrics,
+        new Readiness(),
+        new Lifecycle());
   }
+
+  /**
+   * The production features. No background job is started, and all servers share one search index
+   * and blob store.
+   */
+  private Features features(CoreServices core, Options options) {
+    AttachmentsFeature attachments =
+        new AttachmentsFeature(core, () -> files(core.rules(), options.vault));
+    return new Features(
+        core,
+        attachments,
+        new SignInFeature(
+            core,
+            new UsersFeature(core),
+            options.providers,
+            hasher,
+            () -> Objects.requireNonNullElseGet(twoFactorTime, CLOCK::instant)),
+        new SearchFeature(core, () -> Optional.of(finder)),
+        new IntegrationsFeature(core, () -> options.programs),
+        new ImportExportFeature(core, attachments, NoMoves::new));
+  }
+
+  private record MemoryAdapters(
+      IngestLog ingest,
+      Delivery delivery,
+      Presence presence,
+      LiveBus live,
+      DeliveryReceipts receipts,
+      RateLimiter limiter)
+      implements Adapters {}
 
   private Finder finder() {
     try {
@@ -538,17 +523,7 @@ public final class ApiFixture {
 
   /** Sends the letters that wait; the caller closes it. */
   public Mailer mailer(Carrier carrier, InstantSource clock) {
-    Mailer mailer =
-        new Mailer(
-            new Mailer.Desk(
-                new LetterStore(database),
-                new ResetCodes(new ResetStore(database), CLOCK),
-                new Invitations(new InviteStore(database), ids, CLOCK),
-                rules(TeamChoices.NONE)),
-            carrier,
-            "https://chat.example",
-            clock,
-            metrics);
+    Mailer mailer = email.mailer(carrier, clock);
     mailer.start();
     return mailer;
   }

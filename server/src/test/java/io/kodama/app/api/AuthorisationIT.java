@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.kodama.app.api.ApiDescription.Operation;
 import io.kodama.core.rest.Api;
-import io.kodama.core.user.TokenStore.Right;
+import io.kodama.core.store.Right;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
 import io.kodama.model.Role;

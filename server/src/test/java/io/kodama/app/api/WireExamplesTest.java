@@ -10,6 +10,7 @@ import io.kodama.core.api.ChangeRoutes;
 import io.kodama.core.api.LiveEventRoutes;
 import io.kodama.core.api.MessageRoutes;
 import io.kodama.core.api.ReadRoutes;
+import io.kodama.core.api.SettingsUpdate;
 import io.kodama.core.api.SyncRoutes;
 import io.kodama.core.api.ThreadRoutes;
 import io.kodama.core.rest.Json;
@@ -19,7 +20,6 @@ import io.kodama.feature.admin.AdminRoomRoutes;
 import io.kodama.feature.admin.AdminRoutes;
 import io.kodama.feature.admin.PeopleRoutes;
 import io.kodama.feature.admin.ProvisioningRoutes;
-import io.kodama.feature.admin.SettingsRoutes;
 import io.kodama.feature.attachments.FileRoutes;
 import io.kodama.feature.compliance.HoldRoutes;
 import io.kodama.feature.compliance.RetentionRoutes;
@@ -107,7 +107,7 @@ class WireExamplesTest {
           entry("invite", InviteRoutes.Wanted.class),
           entry("sendInvites", LetterRoutes.Invited.class),
           entry("changePerson", PeopleRoutes.Wanted.class),
-          entry("changeSettings", SettingsRoutes.Change.class),
+          entry("changeSettings", SettingsUpdate.class),
           entry("putRetention", RetentionRoutes.Rule.class),
           entry("makeHold", HoldRoutes.Wanted.class),
           entry("createRoom", RoomRoutes.Wanted.class),

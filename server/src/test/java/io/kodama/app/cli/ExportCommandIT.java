@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.app.Installation;
 import io.kodama.app.TestServers;
-import io.kodama.core.feature.Stores;
+import io.kodama.core.api.CoreStores;
 import io.kodama.core.store.ChangeStore.Change;
 import io.kodama.core.store.ChangeStore.Wanted;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomHead;
+import io.kodama.feature.emoji.EmojiStore;
 import io.kodama.feature.emoji.EmojiStore.Emoji;
+import io.kodama.feature.importexport.exports.ExportStore;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -83,9 +85,9 @@ class ExportCommandIT {
   /** Every message with all that belongs to it, by the names of people and rooms. */
   private static List<String> all(Path data) throws Exception {
     try (Installation installation = Installation.open(TestServers.config(data, Map.of()))) {
-      Stores stores = installation.stores();
+      CoreStores stores = installation.stores();
       List<String> all = new ArrayList<>();
-      for (RoomId room : stores.exports().rooms(null)) {
+      for (RoomId room : new ExportStore(stores.database()).rooms(null)) {
         for (Message message :
             stores.messages().page(room, new PageRange.After(0), 100, RoomHead.START).messages()) {
           all.add(
@@ -105,7 +107,7 @@ class ExportCommandIT {
                           .collect(Collectors.joining())));
         }
       }
-      for (Emoji emoji : stores.emoji().all()) {
+      for (Emoji emoji : new EmojiStore(stores.database()).all()) {
         all.add(emoji.name() + " " + emoji.pictureId()); // which comes of the picture
       }
       return all.stream().sorted().toList();
@@ -137,9 +139,9 @@ class ExportCommandIT {
   @Test
   void shouldKeepTheAnswersToWhatWasDeleted() throws Exception {
     try (Installation installation = Installation.open(TestServers.config(here, Map.of()))) {
-      Stores stores = installation.stores();
+      CoreStores stores = installation.stores();
       UserId writer = stores.users().credentials("yuzu").orElseThrow().user().userId();
-      RoomId room = stores.exports().called("計画").getFirst();
+      RoomId room = new ExportStore(stores.database()).called("計画").getFirst();
       Wanted deletion =
           new Wanted(room, 1, writer, new Change.Delete(), false, Instant.EPOCH, Instant.now());
       stores.changes().apply(List.of(deletion));

@@ -7,7 +7,8 @@ import com.sun.net.httpserver.HttpServer;
 import io.kodama.app.Installation;
 import io.kodama.app.Server;
 import io.kodama.app.TestServers;
-import io.kodama.core.feature.Stores;
+import io.kodama.core.api.CoreStores;
+import io.kodama.core.room.MemberStateStore;
 import io.kodama.core.room.MemberStateStore.MemberState;
 import io.kodama.core.room.MemberStateStore.UnreadMention;
 import io.kodama.core.store.ChangeStore.Change;
@@ -17,6 +18,7 @@ import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore.RoomPosition;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.emoji.EmojiStore;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -95,7 +97,7 @@ class ImportCommandIT {
     return Files.writeString(folder.resolve("export.jsonl"), String.join("", parts));
   }
 
-  private static List<Message> messages(Stores stores, String username) {
+  private static List<Message> messages(CoreStores stores, String username) {
     UserId user = stores.users().credentials(username).orElseThrow().user().userId();
     List<Message> messages = new ArrayList<>();
     for (RoomPosition room : stores.rooms().positionsOf(user)) {
@@ -112,11 +114,12 @@ class ImportCommandIT {
   /** Once a member has read mentions, the read marker no longer decides which are unread. */
   private List<UnreadMention> unreadMentionsThenRead(String username) throws Exception {
     try (Installation installation = Installation.open(TestServers.config(folder, Map.of()))) {
-      Stores stores = installation.stores();
+      CoreStores stores = installation.stores();
       UserId user = stores.users().credentials(username).orElseThrow().user().userId();
       RoomId room = stores.rooms().positionsOf(user).getFirst().roomId();
-      MemberState state = stores.memberStates().states(user, List.of(room)).get(room);
-      stores.memberStates().readAllMentions(room, user);
+      MemberState state =
+          new MemberStateStore(stores.database()).states(user, List.of(room)).get(room);
+      new MemberStateStore(stores.database()).readAllMentions(room, user);
       return Objects.requireNonNull(state).mentions();
     }
   }
@@ -236,7 +239,7 @@ class ImportCommandIT {
   /** As its writer. */
   private void delete(String text) throws Exception {
     try (Installation installation = Installation.open(TestServers.config(folder, Map.of()))) {
-      Stores stores = installation.stores();
+      CoreStores stores = installation.stores();
       Message message =
           messages(stores, "yuzu").stream()
               .filter(one -> one.content().equals(text))
@@ -277,7 +280,7 @@ class ImportCommandIT {
     assertThat(run(1, export)).contains("emoji 4 1 0 2 1");
     assertThat(run(1, export)).contains("emoji 4 0 1 2 1");
     try (Installation installation = Installation.open(TestServers.config(folder, Map.of()))) {
-      assertThat(installation.stores().emoji().all())
+      assertThat(new EmojiStore(installation.stores().database()).all())
           .extracting(one -> one.name().text())
           .containsExactly("party");
     }
@@ -288,7 +291,7 @@ class ImportCommandIT {
     TestServers.installation(folder);
     Path people = folder.resolve("people.csv");
     try (Installation installation = Installation.open(TestServers.config(folder, Map.of()))) {
-      Stores stores = installation.stores();
+      CoreStores stores = installation.stores();
       for (String name : List.of("maru", "marumaru")) {
         stores
             .users()

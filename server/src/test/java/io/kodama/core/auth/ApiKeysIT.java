@@ -9,7 +9,7 @@ import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.Person;
 import io.kodama.app.api.Reply;
 import io.kodama.core.auth.ApiKeys.Creation;
-import io.kodama.core.user.TokenStore.Right;
+import io.kodama.core.store.Right;
 import io.kodama.model.RoomId;
 import java.util.HashMap;
 import java.util.List;

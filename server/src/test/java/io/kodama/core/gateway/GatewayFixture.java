@@ -135,7 +135,8 @@ final class GatewayFixture implements AutoCloseable {
     messages = new PostgresMessageStore(database, ids::incrementAndGet);
     signIns = new TokenStore(database);
     bots = new Bots(new BotStore(database), ids::incrementAndGet, InstantSource.system());
-    tokens = tokens().with(bots);
+    tokens = tokens();
+    tokens.addVerifier(bots);
     ingest =
         new MemoryIngestLog(new IngestConfig(4, 20_000, 1 << 24, 500, 1 << 18, TIMEOUT), metrics);
     presence =

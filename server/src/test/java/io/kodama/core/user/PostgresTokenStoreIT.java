@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
+import io.kodama.core.store.Right;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.StoreFixture;
 import io.kodama.core.user.TokenStore.ApiKey;
 import io.kodama.core.user.TokenStore.Exchange;
 import io.kodama.core.user.TokenStore.NewSignIn;
 import io.kodama.core.user.TokenStore.RevokedSignIn;
-import io.kodama.core.user.TokenStore.Right;
 import io.kodama.core.user.TokenStore.Rotation;
 import io.kodama.core.user.TokenStore.SignIn;
 import io.kodama.feature.signin.session.CredentialStore;

@@ -46,7 +46,7 @@ class PostgresUserStoreIT {
     List<Callable<Optional<User>>> calls = new ArrayList<>();
     for (int i = 0; i < 8; i++) {
       NewUser user = named("first" + i, "x");
-      calls.add(() -> store.users.create(user));
+      calls.add(() -> store.register(user));
     }
     int admins = 0;
     try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -62,14 +62,14 @@ class PostgresUserStoreIT {
   void shouldNotMakeAnAdministratorOfWhoComesAfterABulkOfUsers() {
     store.users(3);
 
-    assertThat(store.users.create(named("late", "x")).orElseThrow().admin()).isFalse();
+    assertThat(store.register(named("late", "x")).orElseThrow().admin()).isFalse();
   }
 
   @Test
   void shouldRefuseANameThatIsTakenInAnotherCase() {
-    User ann = store.users.create(named("Ann", "Ann A.")).orElseThrow();
+    User ann = store.register(named("Ann", "Ann A.")).orElseThrow();
 
-    assertThat(store.users.create(named("aNN", "x"))).isEmpty();
+    assertThat(store.register(named("aNN", "x"))).isEmpty();
     assertThat(store.users.credentials("ANN")).contains(new Credentials(ann, "hash of Ann", 0));
     assertThat(store.users.credentials("bob")).isEmpty();
     assertThat(store.users.find(ann.userId())).contains(ann);
@@ -77,7 +77,7 @@ class PostgresUserStoreIT {
 
   @Test
   void shouldReturnAllInTheOrderGivenAndThoseThatExistAsTheyAre() {
-    User ann = store.users.create(named("ann", "Ann")).orElseThrow();
+    User ann = store.register(named("ann", "Ann")).orElseThrow();
 
     List<User> users =
         store.users.createAll(
@@ -170,7 +170,7 @@ class PostgresUserStoreIT {
 
   @Test
   void shouldRename() {
-    User ann = store.users.create(named("ann", "Ann")).orElseThrow();
+    User ann = store.register(named("ann", "Ann")).orElseThrow();
 
     assertThat(store.users.rename(ann.userId(), "Annie").orElseThrow().displayName())
         .isEqualTo("Annie");

@@ -73,13 +73,14 @@ class PostgresFileStoreIT {
   }
 
   private boolean mayTake(FileId file, Instant time) {
-    return store.messages.haveFiles(room, ann, List.of(file), time.minus(FileStore.WAITING));
+    return store.messages.haveFiles(
+        room, ann, List.of(file), time.minus(Attachment.MAX_UNATTACHED_AGE));
   }
 
   @Test
   void shouldStayForAMessageThatWaitsForAWorkerAfterItsAck() throws IOException {
     FileId file = sent();
-    Instant acked = NOW.plus(FileStore.WAITING).minusSeconds(1);
+    Instant acked = NOW.plus(Attachment.MAX_UNATTACHED_AGE).minusSeconds(1);
     assertThat(mayTake(file, acked)).isTrue();
 
     removeAt(acked.plus(Duration.ofHours(20)));
@@ -95,7 +96,7 @@ class PostgresFileStoreIT {
   @Test
   void shouldGoWhereNoMessageCame() throws IOException {
     FileId file = sent();
-    assertThat(mayTake(file, NOW.plus(FileStore.WAITING))).isFalse();
+    assertThat(mayTake(file, NOW.plus(Attachment.MAX_UNATTACHED_AGE))).isFalse();
 
     removeAt(NOW.plus(Duration.ofDays(3)));
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.core.store.ChangeStore.Change;
 import io.kodama.feature.emoji.EmojiMaker;
+import io.kodama.feature.emoji.EmojiStore;
 import io.kodama.feature.importexport.exports.Exporter.Kind;
 import io.kodama.feature.importexport.exports.Exporter.Scope;
 import io.kodama.feature.importexport.imports.Zips;
@@ -89,7 +90,7 @@ class ExportFormatsIT {
     ByteArrayOutputStream png = new ByteArrayOutputStream();
     ImageIO.write(new BufferedImage(8, 8, BufferedImage.TYPE_INT_ARGB), "png", png);
     for (String name : List.of("kodama-party", "了解")) {
-      new EmojiMaker(team.stores.emoji(), InstantSource.system())
+      new EmojiMaker(new EmojiStore(team.stores.database()), InstantSource.system())
           .make(new EmojiName(name), png.toByteArray(), jo);
     }
     Message message =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.Mutations;
 import io.kodama.core.store.RoomStore.Member;
+import io.kodama.feature.importexport.exports.ExportStore;
 import io.kodama.feature.importexport.exports.Exporter;
 import io.kodama.feature.importexport.imports.JsonRecords;
 import io.kodama.feature.importexport.imports.Report;
@@ -72,7 +73,7 @@ class ImportReportIT {
   }
 
   private RoomId room(String name) {
-    return team.stores.exports().called(name).getFirst();
+    return new ExportStore(team.stores.database()).called(name).getFirst();
   }
 
   private Path file(String text) throws Exception {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.ChangeStore.Change;
 import io.kodama.core.store.RoomStore.Member;
+import io.kodama.feature.importexport.exports.ExportStore;
 import io.kodama.feature.importexport.exports.Exporter.Kind;
 import io.kodama.feature.importexport.exports.Exporter.Scope;
 import io.kodama.feature.importexport.imports.Report;
@@ -83,7 +84,10 @@ class KodamaRoundTripIT {
 
       to.importFrom(from.export(Kind.KODAMA, Scope.SERVER));
 
-      assertThat(to.messages(to.stores.exports().called("long").getFirst()).getLast().placement())
+      assertThat(
+              to.messages(new ExportStore(to.stores.database()).called("long").getFirst())
+                  .getLast()
+                  .placement())
           .isEqualTo(quoting);
     }
   }
@@ -122,7 +126,7 @@ class KodamaRoundTripIT {
               "The username jo is taken; the new account is jo-2.");
       assertThat(used.account("may").admin()).isFalse();
       assertThat(used.stores.settings().read()).isEqualTo(TeamChoices.NONE);
-      RoomId plans = used.stores.exports().called("plans").getFirst();
+      RoomId plans = new ExportStore(used.stores.database()).called("plans").getFirst();
       assertThat(used.messages(plans).getFirst().mentions())
           .containsExactly(new Mention(0, 3, used.account("jo-2").userId()));
       assertThat(used.stores.rooms().members(plans, null, 10).items())

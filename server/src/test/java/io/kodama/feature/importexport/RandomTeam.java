@@ -1,14 +1,19 @@
 package io.kodama.feature.importexport;
 
-import io.kodama.core.feature.Stores;
+import io.kodama.core.api.CoreStores;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.ChangeStore.Change;
 import io.kodama.core.store.Profile;
+import io.kodama.core.store.Right;
 import io.kodama.core.user.ProfileStore;
-import io.kodama.core.user.TokenStore.Right;
+import io.kodama.feature.compliance.PostgresRetentionStore;
 import io.kodama.feature.emoji.EmojiMaker;
+import io.kodama.feature.emoji.EmojiStore;
+import io.kodama.feature.importexport.imports.ImportStore;
 import io.kodama.feature.importexport.imports.ImportStore.AccountFacts;
 import io.kodama.feature.integrations.bots.BotStore;
+import io.kodama.feature.rooms.RoomCareStore;
+import io.kodama.feature.users.PeopleStore;
 import io.kodama.model.Button;
 import io.kodama.model.Draft;
 import io.kodama.model.EmojiName;
@@ -66,7 +71,7 @@ final class RandomTeam {
       List.of("log.jsonl", "kodama.jsonl", "users.json", "desktop.ini", "Thumbs.db", "予定 (1).txt");
 
   private final TestTeam team;
-  private final Stores stores;
+  private final CoreStores stores;
   private final Random random;
   private final List<UserId> users = new ArrayList<>();
 
@@ -104,12 +109,11 @@ final class RandomTeam {
     ByteArrayOutputStream png = new ByteArrayOutputStream();
     ImageIO.write(new BufferedImage(8, 8, BufferedImage.TYPE_INT_ARGB), "png", png);
     for (String name : List.of("party", "了解")) {
-      new EmojiMaker(stores.emoji(), InstantSource.system())
+      new EmojiMaker(new EmojiStore(stores.database()), InstantSource.system())
           .make(new EmojiName(name), png.toByteArray(), team.account("mei").userId());
     }
     team.deactivate(team.account("Jo").userId());
-    stores
-        .people()
+    new PeopleStore(stores.database())
         .remove(team.account(any(List.of("ゆず", "dot."))).userId(), Actor.OPERATOR, team.now());
     stores.settings().change(settings(), Actor.OPERATOR, team.now());
   }
@@ -120,14 +124,12 @@ final class RandomTeam {
     UserId user = team.user(name, email, name.equals("mei") || (!isBot && oneIn(4)));
     users.add(user);
     if (isBot) {
-      stores
-          .imports()
+      new ImportStore(stores.database())
           .describe(
               List.of(new AccountFacts(user, null, false, true, name.equals("bot"), team.now())));
       List<BotStore.Command> commands = List.of(new BotStore.Command("deploy", "target", null));
       Set<Right> rights = oneIn(2) ? Set.of(Right.READ) : Set.of(Right.READ, Right.WRITE);
-      stores
-          .bots()
+      new BotStore(stores.database())
           .change(
               user, new BotStore.Change(null, null, rights, commands), Actor.OPERATOR, team.now());
     }
@@ -200,9 +202,12 @@ final class RandomTeam {
     maybe(any(List.of(EventsFrom.values())))
         .ifPresent(from -> stores.rooms().choosePublishers(room, from));
     maybe(OptionalInt.of(any(List.of(0, 30_000))))
-        .ifPresent(days -> stores.retention().setRule(room, days, Actor.OPERATOR, team.now()));
+        .ifPresent(
+            days ->
+                new PostgresRetentionStore(stores.database())
+                    .setRule(room, days, Actor.OPERATOR, team.now()));
     if (mayChange && oneIn(3)) {
-      stores.roomCare().archive(room, true, Actor.OPERATOR, team.now());
+      new RoomCareStore(stores.database()).archive(room, true, Actor.OPERATOR, team.now());
     }
   }
 

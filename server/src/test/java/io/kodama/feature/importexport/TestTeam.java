@@ -1,7 +1,8 @@
 package io.kodama.feature.importexport;
 
+import io.kodama.app.DatabaseStartup;
 import io.kodama.app.TestServers;
-import io.kodama.core.feature.Stores;
+import io.kodama.core.api.CoreStores;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.AppendOutcome;
 import io.kodama.core.store.ChangeStore.Change;
@@ -13,13 +14,19 @@ import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.core.user.UserStore.NewUser;
+import io.kodama.feature.attachments.FileFigureStore;
+import io.kodama.feature.attachments.FileStore;
 import io.kodama.feature.attachments.FileVaults;
 import io.kodama.feature.attachments.Quotas;
 import io.kodama.feature.attachments.Receiver;
+import io.kodama.feature.compliance.PostgresRetentionStore;
+import io.kodama.feature.emoji.EmojiStore;
+import io.kodama.feature.importexport.exports.ExportStore;
 import io.kodama.feature.importexport.exports.ExportStore.Account;
 import io.kodama.feature.importexport.exports.Exporter;
 import io.kodama.feature.importexport.imports.Fetcher;
 import io.kodama.feature.importexport.imports.Report;
+import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.feature.users.PeopleStore;
 import io.kodama.model.Attachment;
 import io.kodama.model.Draft;
@@ -64,7 +71,7 @@ final class TestTeam implements AutoCloseable {
   private static final AtomicLong IDS = new AtomicLong(1_000_000);
   private static final InstantSource CLOCK = InstantSource.system();
 
-  final Stores stores;
+  final CoreStores stores;
   private final Path folder;
   private final Config config;
   private final Lifecycle lifecycle = new Lifecycle();
@@ -75,12 +82,16 @@ final class TestTeam implements AutoCloseable {
   TestTeam(Path parent) throws IOException, StartFailure {
     folder = Files.createTempDirectory(parent, "team");
     config = TestServers.config(folder, Map.of());
-    stores = Stores.open(TestPostgres.emptyDatabase(), Duration.ofSeconds(30), TestTeam::id);
+    stores =
+        DatabaseStartup.open(TestPostgres.emptyDatabase(), Duration.ofSeconds(30), TestTeam::id);
     vault = FileVaults.open(config, new Metrics(), CLOCK, lifecycle).orElseThrow().files();
     Previews previews = new Previews(config.heifDecoders());
     lifecycle.onStop("previews", previews::close);
-    Quotas quotas = new Quotas(stores.fileFigures(), () -> TeamConfig.DEFAULT, CLOCK);
-    receiver = new Receiver(vault, stores.files(), quotas, previews, TestTeam::id, CLOCK);
+    Quotas quotas =
+        new Quotas(new FileFigureStore(stores.database()), () -> TeamConfig.DEFAULT, CLOCK);
+    receiver =
+        new Receiver(
+            vault, new FileStore(stores.database()), quotas, previews, TestTeam::id, CLOCK);
   }
 
   static long id() {
@@ -109,12 +120,12 @@ final class TestTeam implements AutoCloseable {
   private void standing(
       UserId user, Optional<String> email, Optional<Boolean> admin, Optional<Boolean> off) {
     PeopleStore.Change change = new PeopleStore.Change(Optional.empty(), email, admin, off);
-    stores.people().change(user, change, Actor.OPERATOR, now());
+    new PeopleStore(stores.database()).change(user, change, Actor.OPERATOR, now());
   }
 
   Account account(String username) {
     UserId user = stores.users().credentials(username).orElseThrow().user().userId();
-    return stores.exports().accounts(List.of(user)).getFirst();
+    return new ExportStore(stores.database()).accounts(List.of(user)).getFirst();
   }
 
   /** The first member is the owner. */
@@ -164,7 +175,7 @@ final class TestTeam implements AutoCloseable {
 
   Path export(Exporter.Kind kind, Exporter.Scope scope) throws IOException {
     Path zip = folder.resolve(id() + ".zip");
-    List<RoomId> rooms = stores.exports().rooms(null);
+    List<RoomId> rooms = new ExportStore(stores.database()).rooms(null);
     Exports.write(stores, config, vault, Files.newOutputStream(zip), kind, scope, rooms, _ -> {});
     return zip;
   }
@@ -200,19 +211,19 @@ final class TestTeam implements AutoCloseable {
   List<String> snapshot() {
     List<String> lines = new ArrayList<>();
     lines.add(stores.settings().read().toString());
-    stores.exports().accounts(stores.exports().users()).forEach(one -> lines.add(describe(one)));
-    stores
-        .bots()
+    new ExportStore(stores.database())
+        .accounts(new ExportStore(stores.database()).users())
+        .forEach(one -> lines.add(describe(one)));
+    new BotStore(stores.database())
         .list()
         .forEach(
             bot ->
                 lines.add(
                     line(bot.username(), bot.rights().stream().sorted().toList(), bot.commands())));
-    stores
-        .emoji()
+    new EmojiStore(stores.database())
         .all()
         .forEach(one -> lines.add(line(one.name(), one.pictureId(), name(one.addedBy()))));
-    for (RoomId id : stores.exports().rooms(null)) {
+    for (RoomId id : new ExportStore(stores.database()).rooms(null)) {
       Room room = stores.rooms().find(id).orElseThrow();
       lines.add(describe(room));
       messages(id).forEach(message -> lines.add(line(room.createdAt(), describe(message))));
@@ -260,7 +271,7 @@ final class TestTeam implements AutoCloseable {
         room.name(),
         room.archived(),
         room.membersCount(),
-        stores.retention().ruleOf(room.roomId()),
+        new PostgresRetentionStore(stores.database()).ruleOf(room.roomId()),
         stores.rooms().publishers(room),
         stores.rooms().members(room.roomId(), null, 100).items().stream()
             .map(member -> line(member.username(), member.role(), member.joinedAt()))

@@ -10,6 +10,7 @@ import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.feature.invitations.InviteStore.Invite;
 import io.kodama.feature.signin.Admission;
 import io.kodama.feature.signin.Admission.Outcome;
+import io.kodama.feature.signin.RegistrationStore;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.Duration;
@@ -38,7 +39,7 @@ class PostgresInviteStoreIT {
   private Outcome come(Admission admission) {
     long id = store.ids.incrementAndGet();
     NewUser user = new NewUser(new UserId(id), "new" + id, "New", "hash", NOW);
-    return store.users.create(user, admission, Actor.OPERATOR);
+    return new RegistrationStore(store.database).create(user, admission, Actor.OPERATOR);
   }
 
   @Test
@@ -72,6 +73,6 @@ class PostgresInviteStoreIT {
         .isInstanceOfSatisfying(
             Outcome.Created.class, created -> assertThat(created.user().admin()).isTrue());
     assertThat(come(new Admission.First())).isEqualTo(new Outcome.NotAdmitted());
-    assertThat(store.users.admits(new Admission.First(), NOW)).isFalse();
+    assertThat(new RegistrationStore(store.database).admits(new Admission.First(), NOW)).isFalse();
   }
 }

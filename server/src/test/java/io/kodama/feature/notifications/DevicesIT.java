@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.Person;
 import io.kodama.app.api.Reply;
+import io.kodama.feature.notifications.push.webpush.VapidKey;
 import io.kodama.model.RoomId;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +41,9 @@ class DevicesIT {
     Reply offer = ann.get("/push");
 
     assertThat(offer.json().get("kinds")).hasToString("[\"webpush\",\"fcm\",\"log\"]");
-    assertThat(offer.json().get("vapid_public_key").textValue()).isEqualTo("BKey");
+    String stored = api.database.installationFact("push.vapid-key", "unused");
+    assertThat(offer.json().get("vapid_public_key").textValue())
+        .isEqualTo(VapidKey.parse(stored).publicKey());
   }
 
   @Test

@@ -3,11 +3,11 @@ package io.kodama.feature.notifications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kodama.core.room.RoomWishes;
 import io.kodama.core.store.RoomStore.ReadMark;
 import io.kodama.feature.notifications.push.Notification;
 import io.kodama.feature.notifications.store.DeviceStore.Payload;
 import io.kodama.feature.notifications.store.DeviceStore.QuietHours;
-import io.kodama.feature.notifications.store.DeviceStore.RoomWishes;
 import io.kodama.feature.notifications.store.DeviceStore.Wishes;
 import io.kodama.feature.notifications.store.NoticeStore;
 import io.kodama.model.Message;

@@ -102,7 +102,7 @@ class PgBouncerIT {
     String lock = "SELECT pg_advisory_xact_lock(1)";
     try (PostgresDatabase paused = new PostgresDatabase(pooled);
         PostgresDatabase other = new PostgresDatabase(pooled)) {
-      PostgresDatabase.Work<String> idleWithLock =
+      Database.Work<String> idleWithLock =
           connection -> {
             ask(connection, lock);
             return ask(other, lock); // returns once PostgreSQL has ended the idle session

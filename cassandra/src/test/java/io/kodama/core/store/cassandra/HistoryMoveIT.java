@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import io.kodama.app.DatabaseStartup;
 import io.kodama.app.cli.Main;
-import io.kodama.core.feature.Stores;
+import io.kodama.core.api.CoreStores;
 import io.kodama.core.store.ChangeStore.Change;
 import io.kodama.core.store.ChangeStore.Wanted;
 import io.kodama.core.store.PageRange;
@@ -64,7 +65,7 @@ class HistoryMoveIT {
 
   @Test
   void shouldMoveThereAndBackWhileSomebodyWrites() throws Exception {
-    try (Stores stores = Stores.open(database, Duration.ZERO, ids::incrementAndGet)) {
+    try (CoreStores stores = DatabaseStartup.open(database, Duration.ZERO, ids::incrementAndGet)) {
       makeRoom(stores);
       write(stores, 2_500);
       List<Message> old = history(stores);
@@ -82,14 +83,14 @@ class HistoryMoveIT {
       assertThat(move("postgres")).contains("0 messages moved, 0 are in neither place");
       assertThat(history(stores)).startsWith(old.toArray(Message[]::new));
     }
-    try (Stores alone = Stores.open(database, Duration.ZERO, ids::incrementAndGet)) {
+    try (CoreStores alone = DatabaseStartup.open(database, Duration.ZERO, ids::incrementAndGet)) {
       assertThat(history(alone)).hasSizeGreaterThan(2_500).noneMatch(Message::isDeleted);
     }
   }
 
   @Test
   void shouldNameWhatIsLostAndGiveItUpOnlyWhenToldHowMuch() throws Exception {
-    try (Stores stores = Stores.open(database, Duration.ZERO, ids::incrementAndGet);
+    try (CoreStores stores = DatabaseStartup.open(database, Duration.ZERO, ids::incrementAndGet);
         CqlSession session = CassandraRemoteMessageStoreIT.session()) {
       makeRoom(stores);
       stores.database().keepMessagesIn(TestCassandra.reach(cassandra), true, Duration.ofMinutes(1));
@@ -117,7 +118,7 @@ class HistoryMoveIT {
 
   @Test
   void shouldNameARoomWhoseChangesAreUndone() throws Exception {
-    try (Stores stores = Stores.open(database, Duration.ZERO, ids::incrementAndGet);
+    try (CoreStores stores = DatabaseStartup.open(database, Duration.ZERO, ids::incrementAndGet);
         CqlSession session = CassandraRemoteMessageStoreIT.session()) {
       makeRoom(stores);
       write(stores, 3);
@@ -134,12 +135,12 @@ class HistoryMoveIT {
     }
   }
 
-  private void makeRoom(Stores stores) {
+  private void makeRoom(CoreStores stores) {
     stores.users().createAll(List.of(new NewUser(ANN, "ann", "Ann", null, NOW)));
     stores.rooms().create(new NewRoom(room, RoomType.GROUP, "Notes", ANN, List.of(ANN), NOW));
   }
 
-  private void write(Stores stores, int count) {
+  private void write(CoreStores stores, int count) {
     stores
         .messages()
         .append(
@@ -148,11 +149,11 @@ class HistoryMoveIT {
                 .toList());
   }
 
-  private List<Message> history(Stores stores) {
+  private List<Message> history(CoreStores stores) {
     return stores.messages().page(room, new PageRange.After(0), 100_000, RoomHead.START).messages();
   }
 
-  private String moveWhileWriting(Stores stores, String to) throws Exception {
+  private String moveWhileWriting(CoreStores stores, String to) throws Exception {
     AtomicBoolean isMoving = new AtomicBoolean(true);
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<?> writer =

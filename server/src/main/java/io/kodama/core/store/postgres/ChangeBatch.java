@@ -14,6 +14,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -327,7 +328,9 @@ public final class ChangeBatch {
       statement.set("limit", ANSWERS);
       List<Answer> newest =
           statement.all(
-              row -> new Answer(row.getLong(1), new UserId(row.getLong(2)), Rows.instant(row, 3)));
+              row ->
+                  new Answer(
+                      row.getLong(1), new UserId(row.getLong(2)), SqlValues.instant(row, 3)));
       return new Replies(
           count,
           newest.getFirst().seq(),

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.kodama.model.Attachment;
 import io.kodama.model.Attachment.Shape;
 import io.kodama.model.FileId;
+import io.kodama.platform.db.SqlValues;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -24,10 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FileRow {
 
-  /** What {@code {file}} stands for in statements, of a row {@code f}. */
-  public static final String FIELDS =
-      "f.file_id, f.name, f.content_type, f.size, f.width, f.height, f.duration_ms, f.previews";
-
   public static final int COLUMNS = 8;
 
   private static final JsonFactory JSON = new JsonFactory();
@@ -41,7 +38,7 @@ public final class FileRow {
         row.getString(3),
         row.getLong(4),
         shape(row.getInt(5), row.getInt(6)),
-        Rows.longOrNull(row, 7),
+        SqlValues.longOrNull(row, 7),
         Arrays.asList((Integer[]) row.getArray(8).getArray()));
   }
 

@@ -6,6 +6,7 @@ import io.kodama.model.Placement;
 import io.kodama.model.Replies;
 import io.kodama.model.Revision;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -34,15 +35,15 @@ public final class MessageDetails {
   static Message read(Message message, ResultSet row, int seq) throws SQLException {
     Placement placement =
         new Placement(
-            Rows.longOrNull(row, seq + 5),
-            Rows.longOrNull(row, seq + 6),
+            SqlValues.longOrNull(row, seq + 5),
+            SqlValues.longOrNull(row, seq + 6),
             row.getBoolean(seq + 7),
             row.getBoolean(seq + 8));
     Revision revision =
         new Revision(
             row.getLong(seq + 1),
-            Rows.instantOrNull(row, seq + 2),
-            Rows.instantOrNull(row, seq + 3),
+            SqlValues.instantOrNull(row, seq + 2),
+            SqlValues.instantOrNull(row, seq + 3),
             ReactionsJson.read(row.getString(seq + 4)),
             replies(numbers(row, seq + 10)));
     return message

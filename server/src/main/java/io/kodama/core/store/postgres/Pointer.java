@@ -4,6 +4,7 @@ import io.kodama.core.store.MessagePlace;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Slice;
+import io.kodama.platform.db.SqlValues;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ record Pointer<T>(MessagePlace place, @Nullable Message message, Function<Messag
   static <T> Pointer<T> read(ResultSet row, int offset, Function<Message, T> item)
       throws SQLException {
     MessagePlace place = new MessagePlace(new RoomId(row.getLong(1)), row.getLong(offset + 2));
-    boolean isHere = Rows.longOrNull(row, offset + 3) != null;
+    boolean isHere = SqlValues.longOrNull(row, offset + 3) != null;
     return new Pointer<>(place, isHere ? Rows.changedMessage(row, offset) : null, item);
   }
 

@@ -2,9 +2,10 @@ package io.kodama.core.store.postgres;
 
 import io.kodama.core.store.MessagePlace;
 import io.kodama.core.store.RemoteMoves;
-import io.kodama.core.store.postgres.PostgresDatabase.Work;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Database.Work;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
@@ -69,7 +70,7 @@ public final class PostgresRemoteMoves implements RemoteMoves {
   }
 
   /** What a statement answers in one row. */
-  private <T> T ask(Sql question, PostgresDatabase.Values values, Query.Reader<T> reader) {
+  private <T> T ask(Sql question, Database.Values values, Query.Reader<T> reader) {
     return database.autocommit(
         "look after a move of messages",
         connection -> {

@@ -11,6 +11,7 @@ import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -108,7 +109,7 @@ final class RemoteAppend {
           row -> {
             Draft draft = drafts.get(row.getInt(1) - 1);
             ends.put(draft.roomId(), row.getLong(2));
-            return states.add(new State(draft, Rows.longOrNull(row, 3), row.getBoolean(4)));
+            return states.add(new State(draft, SqlValues.longOrNull(row, 3), row.getBoolean(4)));
           });
     }
     recognise(states);

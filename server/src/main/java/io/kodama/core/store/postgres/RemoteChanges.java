@@ -10,6 +10,7 @@ import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -205,7 +206,7 @@ public final class RemoteChanges {
                 statement.set("to_rev", window.toRev());
                 return statement.all(
                     row -> {
-                      Long rev = Rows.longOrNull(row, 1);
+                      Long rev = SqlValues.longOrNull(row, 1);
                       return new Row(
                           rev == null ? null : new Changed(rev, row.getLong(2)),
                           new RoomHead(row.getLong(3), row.getLong(4)),

@@ -10,6 +10,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -92,7 +93,7 @@ final class RemoteLosses {
     }
     try (Query statement = BEGINNING.on(connection)) {
       statement.set("room_id", room.value());
-      return statement.one(row -> new Moment(0, Rows.instant(row, 1))).orElseThrow();
+      return statement.one(row -> new Moment(0, SqlValues.instant(row, 1))).orElseThrow();
     }
   }
 

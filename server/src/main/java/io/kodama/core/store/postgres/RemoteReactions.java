@@ -7,6 +7,7 @@ import io.kodama.core.store.RemoteMessageStore;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -120,7 +121,7 @@ public final class RemoteReactions {
           row -> {
             List<GivenReaction> its =
                 found.computeIfAbsent(Rows.place(row), _ -> new ArrayList<>());
-            Long user = Rows.longOrNull(row, 3);
+            Long user = SqlValues.longOrNull(row, 3);
             return user != null
                 && its.add(
                     new GivenReaction(

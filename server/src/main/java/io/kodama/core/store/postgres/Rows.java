@@ -2,9 +2,8 @@ package io.kodama.core.store.postgres;
 
 import io.kodama.core.store.Listed;
 import io.kodama.core.store.MessagePlace;
+import io.kodama.core.store.Right;
 import io.kodama.core.store.Standing;
-import io.kodama.core.user.TokenStore;
-import io.kodama.core.user.UserStore.User;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.Role;
@@ -12,12 +11,12 @@ import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.SqlValues;
+import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.DayOfWeek;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
@@ -51,7 +50,7 @@ public final class Rows {
         row.getObject(offset + 5, UUID.class),
         row.getString(offset + 6),
         row.getString(offset + 7),
-        instant(row, offset + 8));
+        SqlValues.instant(row, offset + 8));
   }
 
   /** A message in its present state: its eight columns, then those of what else it is. */
@@ -83,22 +82,8 @@ public final class Rows {
         row.getInt(4),
         row.getLong(5),
         row.getLong(6),
-        instant(row, 7),
+        SqlValues.instant(row, 7),
         row.getBoolean(8));
-  }
-
-  public static User user(ResultSet row) throws SQLException {
-    return user(row, 0);
-  }
-
-  /** A user whose five columns begin after so many others. */
-  public static User user(ResultSet row, int offset) throws SQLException {
-    return new User(
-        new UserId(row.getLong(offset + 1)),
-        row.getString(offset + 2),
-        row.getString(offset + 3),
-        row.getBoolean(offset + 4),
-        instant(row, offset + 5));
   }
 
   public static Standing standing(ResultSet row) throws SQLException {
@@ -106,8 +91,8 @@ public final class Rows {
         new UserId(row.getLong(1)),
         row.getBoolean(2),
         row.getBoolean(3),
-        TokenStore.rights(row.getArray(4)),
-        instant(row, 5),
+        rights(row.getArray(4)),
+        SqlValues.instant(row, 5),
         row.getBoolean(6),
         row.getLong(7),
         row.getLong(8));
@@ -115,15 +100,6 @@ public final class Rows {
 
   public static Role role(String word) {
     return Role.valueOf(word.toUpperCase(Locale.ROOT));
-  }
-
-  public static String word(Enum<?> value) {
-    return value.name().toLowerCase(Locale.ROOT);
-  }
-
-  /** The form in which names are compared: without regard to case. */
-  public static String key(String name) {
-    return name.toLowerCase(Locale.ROOT);
   }
 
   /** Days of the week as digits, 1 for Monday; null for none. */
@@ -142,21 +118,17 @@ public final class Rows {
         : digits.chars().mapToObj(day -> DayOfWeek.of(day - '0')).collect(Collectors.toSet());
   }
 
-  public static Instant instant(ResultSet row, int column) throws SQLException {
-    return row.getObject(column, OffsetDateTime.class).toInstant();
-  }
-
-  public static @Nullable Instant instantOrNull(ResultSet row, int column) throws SQLException {
-    OffsetDateTime time = row.getObject(column, OffsetDateTime.class);
-    return time == null ? null : time.toInstant();
-  }
-
-  public static @Nullable Long longOrNull(ResultSet row, int column) throws SQLException {
-    long value = row.getLong(column);
-    return row.wasNull() ? null : value;
-  }
-
-  public static OffsetDateTime time(Instant instant) {
-    return instant.atOffset(ZoneOffset.UTC);
+  /**
+   * @param words null for a key that was made before there were rights
+   */
+  public static Set<Right> rights(@Nullable Array words) throws SQLException {
+    if (words == null) {
+      return EnumSet.allOf(Right.class);
+    }
+    Set<Right> rights = EnumSet.noneOf(Right.class);
+    for (String word : (String[]) words.getArray()) {
+      rights.add(Right.valueOf(word.toUpperCase(Locale.ROOT)));
+    }
+    return rights;
   }
 }

@@ -1,6 +1,6 @@
 package io.kodama.core.store.postgres;
 
-import io.kodama.feature.compliance.HoldStore;
+import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.BackgroundJob;
@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -50,11 +51,16 @@ final class Sweeper implements AutoCloseable {
 
   private final BackgroundJob job = new BackgroundJob("store-sweeper");
   private final PostgresDatabase database;
+  private final Map<String, Database.Work<Boolean>> featureTasks;
   private final InstantSource clock;
   private final SearchKeys searchKeys;
   private final CountDownLatch stopped = new CountDownLatch(1);
 
-  Sweeper(PostgresDatabase database, InstantSource clock) {
+  Sweeper(
+      PostgresDatabase database,
+      Map<String, Database.Work<Boolean>> featureTasks,
+      InstantSource clock) {
+    this.featureTasks = featureTasks;
     this.database = database;
     this.clock = clock;
     this.searchKeys = new SearchKeys(clock);
@@ -81,8 +87,11 @@ final class Sweeper implements AutoCloseable {
               : new RemoteSweep(database, remote).step();
       database.transact("remove old codes and refusals", this::sweepOld);
       boolean family = database.transact("remove expired sign-ins", this::sweepFamilies);
-      boolean hold = database.transact("forget what nobody holds", HoldStore::sweep);
-      return database.transact("mend search keys", searchKeys::step) || room || family || hold;
+      boolean feature = false;
+      for (var task : featureTasks.entrySet()) {
+        feature |= database.transact(task.getKey(), task.getValue());
+      }
+      return database.transact("mend search keys", searchKeys::step) || room || family || feature;
     } catch (RuntimeException | Error e) {
       if (stopped.getCount() > 0) {
         job.failed(e);

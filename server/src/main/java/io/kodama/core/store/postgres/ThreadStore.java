@@ -1,10 +1,10 @@
 package io.kodama.core.store.postgres;
 
-import io.kodama.core.store.postgres.PostgresDatabase.Work;
 import io.kodama.model.Message;
 import io.kodama.model.Replies;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.Database.Work;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;

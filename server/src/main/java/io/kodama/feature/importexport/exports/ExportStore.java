@@ -1,11 +1,11 @@
 package io.kodama.feature.importexport.exports;
 
 import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -45,7 +45,7 @@ public final class ExportStore {
         "find a room to export",
         connection -> {
           try (Query statement = CALLED.on(connection)) {
-            statement.set("name_key", Rows.key(name));
+            statement.set("name_key", SqlValues.key(name));
             return statement.all(row -> new RoomId(row.getLong(1)));
           }
         });
@@ -77,7 +77,7 @@ public final class ExportStore {
                         row.getString(4),
                         row.getBoolean(5),
                         row.getBoolean(6),
-                        Rows.instant(row, 7)));
+                        SqlValues.instant(row, 7)));
           }
         });
   }

@@ -1,12 +1,12 @@
 package io.kodama.feature.importexport.imports;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.kodama.core.store.MessagePlace;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.postgres.MessageDetails;
 import io.kodama.core.store.postgres.Place;
 import io.kodama.core.store.postgres.PostgresDatabase;
 import io.kodama.core.store.postgres.Remote;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.UserStore;
 import io.kodama.model.FileId;
 import io.kodama.model.Mention;
@@ -17,6 +17,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.SearchKey;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -216,7 +217,7 @@ public final class ImportStore {
 
   /** Who has these user names, compared as they are when somebody signs in. */
   public Map<String, UserId> byName(Collection<String> usernames) {
-    return people(BY_NAME, "names", usernames.stream().map(Rows::key).toList());
+    return people(BY_NAME, "names", usernames.stream().map(SqlValues::key).toList());
   }
 
   private Map<String, UserId> people(Sql question, String parameter, Collection<String> texts) {
@@ -264,7 +265,7 @@ public final class ImportStore {
             statement.set("room_id", made.value());
             statement.set("type", room.type().name().toLowerCase(Locale.ROOT));
             statement.set("name", room.name());
-            statement.set("name_key", room.name() == null ? null : Rows.key(room.name()));
+            statement.set("name_key", room.name() == null ? null : SqlValues.key(room.name()));
             statement.set("search_key", room.name() == null ? null : SearchKey.of(room.name()));
             statement.setOrNull("low", isDirect ? pair.getFirst() : null);
             statement.setOrNull("high", isDirect ? pair.getLast() : null);
@@ -360,7 +361,7 @@ public final class ImportStore {
           try (Query statement = OPEN.on(connection)) {
             statement.set("room_id", room.value());
             statement.setLongs("user_ids", members, seat -> seat.userId().value());
-            statement.setTexts("roles", members, seat -> Rows.word(seat.role()));
+            statement.setTexts("roles", members, seat -> SqlValues.word(seat.role()));
             statement.setTimes("joined", members, Seat::joinedAt);
             statement.update();
           }
@@ -435,7 +436,7 @@ public final class ImportStore {
         NOTE_RUN,
         statement -> {
           statement.set("run_id", run.id());
-          statement.set("state", Rows.word(run.state()));
+          statement.set("state", SqlValues.word(run.state()));
           statement.set("told", run.told());
           statement.set("report", run.report());
           statement.set("now", run.updatedAt());
@@ -455,7 +456,7 @@ public final class ImportStore {
                         State.valueOf(row.getString(1).toUpperCase(Locale.ROOT)),
                         row.getString(2),
                         row.getString(3),
-                        Rows.instant(row, 4)));
+                        SqlValues.instant(row, 4)));
           }
         });
   }
@@ -494,7 +495,12 @@ public final class ImportStore {
   public enum State {
     RUNNING,
     DONE,
-    FAILED
+    FAILED;
+
+    @JsonValue
+    String wireName() {
+      return name().toLowerCase(Locale.ROOT);
+    }
   }
 
   /**

@@ -11,8 +11,9 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Problem;
 import io.kodama.core.rest.Problem.Code;
+import io.kodama.core.rest.Routes;
+import io.kodama.core.store.Right;
 import io.kodama.core.store.RoomStore;
-import io.kodama.core.user.TokenStore.Right;
 import io.kodama.feature.integrations.bots.BotStore.Bot;
 import io.kodama.feature.integrations.bots.BotStore.Change;
 import io.kodama.feature.integrations.bots.BotStore.Command;
@@ -32,7 +33,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Accounts of programs, as administrators make them. */
-public final class BotRoutes {
+public final class BotRoutes implements Routes {
 
   private static final String ALL = "/admin/bots";
   private static final String ONE = ALL + "/:user_id";
@@ -55,6 +56,7 @@ public final class BotRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", ALL, ADMIN_READ, this::list),

@@ -3,17 +3,17 @@ package io.kodama.feature.integrations.bots;
 import io.kodama.core.audit.AuditLog;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.Right;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.PostgresDatabase;
 import io.kodama.core.store.postgres.Rows;
-import io.kodama.core.user.TokenStore;
-import io.kodama.core.user.TokenStore.Right;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -72,7 +72,7 @@ public final class BotStore {
   private static void set(Query statement, UserId user, Change bot) throws SQLException {
     statement.set("user_id", user.value());
     set(statement, bot.program());
-    statement.setTexts("rights", bot.rights(), Rows::word);
+    statement.setTexts("rights", bot.rights(), SqlValues::word);
     statement.set("commands", CommandsJson.write(bot.commands()));
   }
 
@@ -133,8 +133,8 @@ public final class BotStore {
         program(row, 4),
         rights(row, 6),
         CommandsJson.read(row.getString(7)),
-        Rows.instant(row, 8),
-        Rows.instantOrNull(row, 9));
+        SqlValues.instant(row, 8),
+        SqlValues.instantOrNull(row, 9));
   }
 
   /** What two columns say, an address and its secret. */
@@ -144,7 +144,7 @@ public final class BotStore {
   }
 
   private static Set<Right> rights(ResultSet row, int column) throws SQLException {
-    return TokenStore.rights(row.getArray(column));
+    return Rows.rights(row.getArray(column));
   }
 
   /** False when there is none like it. */
@@ -208,7 +208,7 @@ public final class BotStore {
                         new UserId(row.getLong(1)),
                         row.getLong(2),
                         rights(row, 3),
-                        Rows.instantOrNull(row, 4)));
+                        SqlValues.instantOrNull(row, 4)));
           }
         });
   }

@@ -1,5 +1,6 @@
 package io.kodama.feature.integrations.bots;
 
+import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.auth.AccessTokens.Reason;
 import io.kodama.core.auth.AccessTokens.Verified;
 import io.kodama.core.auth.Secrets;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Accounts of programs, each with a token that lasts until another one takes its place; only its
  * hash is kept. Thread-safe; blocks.
  */
-public final class Bots {
+public final class Bots implements AccessTokens.TokenVerifier {
 
   private static final String PREFIX = "kdb_";
   private static final Duration BETWEEN_NOTES = Duration.ofHours(1);
@@ -107,11 +108,13 @@ public final class Bots {
   }
 
   /** Whether a text may be a bot's token, and is no person's. */
-  public static boolean isToken(String text) {
+  @Override
+  public boolean handles(String text) {
     return text.startsWith(PREFIX);
   }
 
   /** Whose token this is. */
+  @Override
   public Verified verify(String token) {
     Optional<Holder> found = store.holder(Secrets.hash(token));
     found.ifPresent(this::note);

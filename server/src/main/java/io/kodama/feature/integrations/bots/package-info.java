@@ -1,4 +1,4 @@
-/** Shared by steps: asks other programs something that somebody waits for. */
+/** Bot accounts, their tokens, and the HTTP client that calls them. */
 @NullMarked
 package io.kodama.feature.integrations.bots;
 

@@ -5,10 +5,8 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.app.ApiPorts;
-import io.kodama.core.api.Announcements;
+import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.RoomAccess;
-import io.kodama.core.api.RoomNews;
 import io.kodama.core.api.Sending;
 import io.kodama.core.intake.Submission;
 import io.kodama.core.rest.Answer;
@@ -17,8 +15,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Links;
 import io.kodama.core.rest.Problem;
-import io.kodama.core.store.Actor;
-import io.kodama.core.store.RoomStore;
+import io.kodama.core.rest.Routes;
 import io.kodama.feature.integrations.bots.Program;
 import io.kodama.feature.integrations.bots.Programs;
 import io.kodama.feature.integrations.incoming.WebhookStore.Webhook;
@@ -34,7 +31,6 @@ import io.vertx.core.buffer.Buffer;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -42,39 +38,38 @@ import org.jspecify.annotations.Nullable;
  * Addresses at which programs write into a room. They take what Slack's take, so that whatever
  * writes there writes here once its address is changed.
  */
-public final class WebhookRoutes {
+public final class WebhookRoutes implements Routes {
 
   private final Webhooks webhooks;
-  private final RoomStore rooms;
+
   private final WebhookWriters writers;
   private final Parts parts;
   private final RoomAccess access;
-  private final Announcements announcements;
-  private final RoomNews news;
+
   private final Sending sending;
   private final Links links;
   private final InstantSource clock;
 
   public WebhookRoutes(
-      ApiPorts ports,
+      CoreStores stores,
+      Webhooks webhooks,
+      WebhookWriters writers,
       RoomAccess access,
-      Announcements announcements,
-      RoomNews news,
       Sending sending,
       Links links,
       InstantSource clock) {
-    this.webhooks = ports.people().webhooks();
-    this.rooms = ports.rooms();
-    this.writers = new WebhookWriters(webhooks, rooms, announcements, news, clock);
-    this.parts = new Parts(ports.messages(), clock);
+    this.webhooks = webhooks;
+
+    this.writers = writers;
+    this.parts = new Parts(stores.messages(), clock);
     this.access = access;
-    this.announcements = announcements;
-    this.news = news;
+
     this.sending = sending;
     this.links = links;
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/rooms/:room_id/webhooks", USER_READ, this::list),
@@ -151,19 +146,8 @@ public final class WebhookRoutes {
   private Answer end(Call call) {
     RoomId room = call.roomInPath();
     access.administrator(room, call.userId());
-    revoke(call.idInPath("webhook_id"), room, call.actor());
+    writers.revoke(call.idInPath("webhook_id"), room, call.actor());
     return Answer.done();
-  }
-
-  /** Deletes a webhook and removes its accounts from the room. */
-  public void revoke(long id, RoomId room, Actor by) {
-    List<UserId> writers = webhooks.end(id, room, by).orElseThrow(WebhookRoutes::absent);
-    for (UserId writer : writers) {
-      UserId remover = Objects.requireNonNullElse(by.userId(), writer);
-      announcements.removed(
-          room, writer, rooms.removeMember(room, writer, remover, clock.instant()));
-    }
-    news.membersChanged(room);
   }
 
   private Answer take(Call call) {

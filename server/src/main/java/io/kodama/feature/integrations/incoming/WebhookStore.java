@@ -5,7 +5,6 @@ import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.feature.integrations.bots.Program;
@@ -14,6 +13,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.SearchKey;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -100,8 +100,8 @@ public final class WebhookStore {
         new RoomId(row.getLong(2)),
         row.getString(3),
         new UserId(row.getLong(4)),
-        Rows.instant(row, 5),
-        Rows.instantOrNull(row, 6),
+        SqlValues.instant(row, 5),
+        SqlValues.instantOrNull(row, 6),
         BotStore.program(row, 7));
   }
 
@@ -189,9 +189,9 @@ public final class WebhookStore {
             statement.set("webhook_id", id);
             statement.set("user_id", account.userId().value());
             statement.set("username", account.username());
-            statement.set("username_key", Rows.key(account.username()));
+            statement.set("username_key", SqlValues.key(account.username()));
             statement.set("name", account.displayName());
-            statement.set("display_key", Rows.key(account.displayName()));
+            statement.set("display_key", SqlValues.key(account.displayName()));
             statement.set("search_key", SearchKey.of(account.displayName(), account.username()));
             statement.set("now", account.now());
             statement.update();

@@ -5,6 +5,7 @@ import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomNews;
 import io.kodama.core.intake.Outcome.Reason;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.store.Actor;
 import io.kodama.core.store.ChangeRules;
 import io.kodama.core.store.RoomStore;
 import io.kodama.feature.integrations.incoming.WebhookStore.Webhook;
@@ -17,6 +18,7 @@ import io.kodama.model.UserId;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -24,7 +26,7 @@ import java.util.Optional;
  * has to exist and join before the intake sees the message. A message that the intake would refuse
  * is therefore refused here first, and leaves no account behind. Any thread; blocks.
  */
-final class WebhookWriters {
+public final class WebhookWriters {
 
   private static final Map<String, Optional<UserId>> EVERYONE = Map.of("all", Optional.empty());
 
@@ -34,7 +36,7 @@ final class WebhookWriters {
   private final RoomNews news;
   private final InstantSource clock;
 
-  WebhookWriters(
+  public WebhookWriters(
       Webhooks webhooks,
       RoomStore rooms,
       Announcements announcements,
@@ -85,5 +87,17 @@ final class WebhookWriters {
         && !Mentions.of(Mentions.in(text), EVERYONE).isEmpty()) {
       throw Problem.notAllowed(Reason.NAMES_TOO_MANY.text());
     }
+  }
+
+  /** Deletes a webhook and removes its accounts from the room. */
+  public void revoke(long id, RoomId room, Actor by) {
+    List<UserId> writers =
+        webhooks.end(id, room, by).orElseThrow(() -> Problem.notFound("webhook"));
+    for (UserId writer : writers) {
+      UserId remover = Objects.requireNonNullElse(by.userId(), writer);
+      announcements.removed(
+          room, writer, rooms.removeMember(room, writer, remover, clock.instant()));
+    }
+    news.membersChanged(room);
   }
 }

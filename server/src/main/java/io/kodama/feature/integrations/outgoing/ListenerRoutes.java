@@ -11,6 +11,7 @@ import io.kodama.core.rest.Call;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Fields;
 import io.kodama.core.rest.Problem;
+import io.kodama.core.rest.Routes;
 import io.kodama.feature.integrations.bots.Programs;
 import io.kodama.feature.integrations.outgoing.ListenerStore.Listener;
 import io.kodama.feature.integrations.outgoing.ListenerStore.Pause;
@@ -25,7 +26,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Outgoing webhooks. Room admins manage them; every member can see that they exist. */
-public final class ListenerRoutes {
+public final class ListenerRoutes implements Routes {
 
   private static final String ALL = "/rooms/:room_id/listeners";
   private static final String ONE = ALL + "/:listener_id";
@@ -43,6 +44,7 @@ public final class ListenerRoutes {
     this.clock = clock;
   }
 
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", ALL, USER_READ, this::list),

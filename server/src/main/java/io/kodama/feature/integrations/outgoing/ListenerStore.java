@@ -5,11 +5,12 @@ import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -108,7 +109,7 @@ public final class ListenerStore {
         new RoomId(row.getLong(2)),
         row.getString(3),
         new UserId(row.getLong(4)),
-        Rows.instant(row, 5),
+        SqlValues.instant(row, 5),
         row.getString(6),
         row.getLong(7),
         paused == null ? null : Pause.valueOf(paused.toUpperCase(Locale.ROOT)));
@@ -177,7 +178,7 @@ public final class ListenerStore {
                         row.getString(5),
                         new RoomHead(row.getLong(6), row.getLong(7)),
                         row.getInt(8),
-                        Rows.instant(row, 9),
+                        SqlValues.instant(row, 9),
                         until));
           }
         });
@@ -207,13 +208,12 @@ public final class ListenerStore {
               statement.set("room_id", room.value());
               statement.set("seq", seq);
             },
-            row -> Rows.instant(row, 1))
+            row -> SqlValues.instant(row, 1))
         .stream()
         .findFirst();
   }
 
-  private <T> List<T> select(
-      String what, Sql sql, PostgresDatabase.Values values, Query.Reader<T> reader) {
+  private <T> List<T> select(String what, Sql sql, Database.Values values, Query.Reader<T> reader) {
     return database.autocommit(
         what,
         connection -> {
@@ -315,7 +315,11 @@ public final class ListenerStore {
 
   private static Untold untold(ResultSet row) throws SQLException {
     return new Untold(
-        row.getLong(1), row.getLong(2), Rows.instant(row, 3), row.getString(4), row.getBoolean(5));
+        row.getLong(1),
+        row.getLong(2),
+        SqlValues.instant(row, 3),
+        row.getString(4),
+        row.getBoolean(5));
   }
 
   /** Marks all skipped events for redelivery; returns false when there are none. */

@@ -1,5 +1,6 @@
 package io.kodama.feature.notifications.store;
 
+import io.kodama.core.room.RoomWishes;
 import io.kodama.core.store.postgres.PostgresDatabase;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.DeviceId;
@@ -9,6 +10,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.DayOfWeek;
@@ -60,7 +62,7 @@ public final class DeviceStore {
                 row ->
                     new Device(
                         new DeviceId(row.getString(1)),
-                        Rows.instantOrNull(row, 2),
+                        SqlValues.instantOrNull(row, 2),
                         row.getString(3) == null ? null : kind(row.getString(3))));
           }
         });
@@ -83,7 +85,7 @@ public final class DeviceStore {
         "subscribe a device",
         connection -> {
           try (Query statement = FREE_ADDRESS.on(connection)) {
-            statement.set("kind", Rows.word(subscription.kind()));
+            statement.set("kind", SqlValues.word(subscription.kind()));
             statement.set("address", subscription.address());
             statement.set("user_id", user.value());
             statement.set("device_id", device.value());
@@ -92,14 +94,14 @@ public final class DeviceStore {
           try (Query statement = SUBSCRIBE.on(connection)) {
             statement.set("user_id", user.value());
             statement.set("device_id", device.value());
-            statement.set("kind", Rows.word(subscription.kind()));
+            statement.set("kind", SqlValues.word(subscription.kind()));
             statement.set("address", subscription.address());
             statement.set("public_key", subscription.publicKey());
             statement.set("secret", subscription.secret());
             statement.set("language", subscription.language());
             statement.set("sign_in", signIn == null ? null : signIn.value());
             statement.set("now", now);
-            statement.set("payload", Rows.word(subscription.payload()));
+            statement.set("payload", SqlValues.word(subscription.payload()));
             statement.update();
           }
           try (Query statement = TRIM.on(connection)) {
@@ -169,7 +171,7 @@ public final class DeviceStore {
         connection -> {
           try (Query statement = SET_WISHES.on(connection)) {
             statement.set("user_id", user.value());
-            statement.set("notify", Rows.word(wishes.level()));
+            statement.set("notify", SqlValues.word(wishes.level()));
             statement.set("quiet_from", quiet == null ? null : quiet.from());
             statement.set("quiet_to", quiet == null ? null : quiet.to());
             statement.set("time_zone", (quiet == null ? ZoneOffset.UTC : quiet.zone()).getId());
@@ -187,16 +189,9 @@ public final class DeviceStore {
           try (Query statement = ROOM_WISHES.on(connection)) {
             statement.set("room_id", room.value());
             statement.set("user_id", user.value());
-            return statement.one(row -> roomWishes(row, 1));
+            return statement.one(row -> RoomWishes.read(row, 1));
           }
         });
-  }
-
-  /** Reads the columns {@code notify} and {@code muted_until} of a member's row. */
-  public static RoomWishes roomWishes(ResultSet row, int firstColumn) throws SQLException {
-    String level = row.getString(firstColumn);
-    return new RoomWishes(
-        level == null ? null : level(level), Rows.instantOrNull(row, firstColumn + 1));
   }
 
   /** False when not a member. */
@@ -207,7 +202,7 @@ public final class DeviceStore {
         "set notification settings of a room",
         connection -> {
           try (Query statement = SET_ROOM_WISHES.on(connection)) {
-            statement.set("notify", level == null ? null : Rows.word(level));
+            statement.set("notify", level == null ? null : SqlValues.word(level));
             statement.set("muted_until", mutedUntil);
             statement.set("room_id", room.value());
             statement.set("user_id", user.value());
@@ -346,10 +341,4 @@ public final class DeviceStore {
           : here.toInstant();
     }
   }
-
-  /**
-   * @param level null for what the user wants in general
-   * @param mutedUntil nothing of what comes before is told, also not afterwards; null for not muted
-   */
-  public record RoomWishes(@Nullable Notify level, @Nullable Instant mutedUntil) {}
 }

@@ -2,10 +2,10 @@ package io.kodama.feature.notifications.store;
 
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
@@ -38,7 +38,7 @@ public final class Follower {
 
   public Follower(PostgresDatabase database, Purpose purpose) {
     this.database = database;
-    this.name = Rows.word(purpose);
+    this.name = SqlValues.word(purpose);
   }
 
   /** Rooms in which something is not dealt with; 10,000 at most. */

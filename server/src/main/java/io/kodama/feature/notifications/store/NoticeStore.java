@@ -15,6 +15,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -100,7 +101,7 @@ public final class NoticeStore {
         row.getString(column),
         DeviceStore.level(row.getString(column + 1)),
         row.getLong(column + 2),
-        Rows.instant(row, column + 3));
+        SqlValues.instant(row, column + 3));
   }
 
   /**
@@ -272,16 +273,16 @@ public final class NoticeStore {
             new UserId(row.getLong(2)),
             new DeviceId(row.getString(3)),
             subscription.kind(),
-            Rows.instant(row, 4)),
+            SqlValues.instant(row, 4)),
         subscription,
         row.getBoolean(10),
         row.getString(11),
         member(row, 12),
         DeviceStore.quietHours(row, 16, 24),
         row.getLong(19),
-        Rows.instant(row, 20),
+        SqlValues.instant(row, 20),
         row.getInt(21),
-        Rows.longOrNull(row, 23));
+        SqlValues.longOrNull(row, 23));
   }
 
   /**

@@ -3,7 +3,6 @@ package io.kodama.feature.notifications.store;
 import io.kodama.core.store.postgres.Part.Asked;
 import io.kodama.core.store.postgres.PostgresDatabase;
 import io.kodama.core.store.postgres.RemoteRows;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.store.postgres.Sieve;
 import io.kodama.core.store.postgres.Sieve.Found;
 import io.kodama.feature.notifications.store.NoticeStore.Range;
@@ -12,6 +11,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -83,7 +83,7 @@ public final class RemoteNotices {
                                 row.getLong(3),
                                 Long.MAX_VALUE,
                                 COUNTED),
-                            Rows.instant(row, 4)));
+                            SqlValues.instant(row, 4)));
               }
             });
     Map<Asked, List<Message>> messages =

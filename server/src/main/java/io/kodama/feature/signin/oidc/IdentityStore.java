@@ -4,13 +4,14 @@ import io.kodama.core.audit.AuditLog;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Rows;
+import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.signin.session.WaysIn;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -60,7 +61,7 @@ public final class IdentityStore {
           row ->
               new Link(
                   row.getLong(6),
-                  Rows.user(row),
+                  UserStore.readUser(row),
                   new Given(
                       Arrays.stream((Long[]) row.getArray(7).getArray()).map(RoomId::new).toList(),
                       row.getBoolean(8))));
@@ -126,7 +127,8 @@ public final class IdentityStore {
           try (Query statement = TAKE_EXPECTED.on(connection)) {
             statement.set("provider", identity.provider());
             statement.set("subject", identity.subject());
-            statement.set("email", identity.email() == null ? null : Rows.key(identity.email()));
+            statement.set(
+                "email", identity.email() == null ? null : SqlValues.key(identity.email()));
             meant = statement.one(row -> new UserId(row.getLong(1)));
           }
           if (meant.isPresent() && insert(connection, meant.get(), identity, now)) {
@@ -146,7 +148,7 @@ public final class IdentityStore {
           if (of(connection, user).size() + expectedFor(connection, user).size() >= MOST) {
             return Linked.TOO_MANY;
           }
-          String email = expected.email() == null ? null : Rows.key(expected.email());
+          String email = expected.email() == null ? null : SqlValues.key(expected.email());
           try (Query statement = EXPECT.on(connection)) {
             statement.set("identity_id", expected.id());
             statement.set("provider", expected.provider());
@@ -190,7 +192,7 @@ public final class IdentityStore {
                   row.getString(2),
                   row.getString(3),
                   row.getString(4),
-                  Rows.instant(row, 5)));
+                  SqlValues.instant(row, 5)));
     }
   }
 
@@ -208,8 +210,8 @@ public final class IdentityStore {
                   row.getLong(1),
                   row.getString(2),
                   row.getString(3),
-                  Rows.instant(row, 4),
-                  Rows.instantOrNull(row, 5)));
+                  SqlValues.instant(row, 4),
+                  SqlValues.instantOrNull(row, 5)));
     }
   }
 

@@ -4,12 +4,12 @@ import io.kodama.core.audit.AuditLog;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.feature.signin.oidc.IdentityStore.Unlinked;
 import io.kodama.feature.signin.session.WaysIn;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -100,8 +100,8 @@ public final class PasskeyStore {
                   row.getLong(1),
                   row.getString(2),
                   row.getString(3),
-                  Rows.instant(row, 4),
-                  Rows.instantOrNull(row, 5)));
+                  SqlValues.instant(row, 4),
+                  SqlValues.instantOrNull(row, 5)));
     }
   }
 

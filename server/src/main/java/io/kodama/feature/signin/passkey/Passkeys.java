@@ -19,11 +19,11 @@ import com.webauthn4j.data.client.Origin;
 import com.webauthn4j.data.client.challenge.DefaultChallenge;
 import com.webauthn4j.server.ServerProperty;
 import com.webauthn4j.verifier.exception.VerificationException;
+import io.kodama.core.auth.AccountName;
 import io.kodama.core.auth.Tickets;
 import io.kodama.core.auth.Tickets.Purpose;
 import io.kodama.core.store.Actor;
 import io.kodama.core.user.UserStore.User;
-import io.kodama.feature.signin.Accounts.Profile;
 import io.kodama.feature.signin.oidc.IdentityStore.Unlinked;
 import io.kodama.feature.signin.passkey.PasskeyStore.Known;
 import io.kodama.feature.signin.passkey.PasskeyStore.NewPasskey;
@@ -87,12 +87,12 @@ public final class Passkeys {
   public Ceremony toMake(User user, String server, String team) {
     String ticket =
         tickets.issue(Purpose.NEW_PASSKEY, Map.of(USER, user.userId().toString()), user.userId());
-    Profile profile = new Profile(user.username(), user.displayName());
+    AccountName profile = new AccountName(user.username(), user.displayName());
     return toMake(ticket, user.userId(), profile, store.of(user.userId()), server, team);
   }
 
   /** The same for somebody who is to have an account with it. */
-  public Ceremony toBegin(Profile profile, String server, String team) {
+  public Ceremony toBegin(AccountName profile, String server, String team) {
     UserId id = new UserId(ids.getAsLong());
     String ticket =
         tickets.issue(
@@ -102,7 +102,12 @@ public final class Passkeys {
   }
 
   private Ceremony toMake(
-      String ticket, UserId id, Profile profile, List<Passkey> known, String server, String team) {
+      String ticket,
+      UserId id,
+      AccountName profile,
+      List<Passkey> known,
+      String server,
+      String team) {
     Map<String, Object> options =
         Map.of(
             CHALLENGE,
@@ -198,14 +203,14 @@ public final class Passkeys {
                         key ->
                             new Newcomer(
                                 id,
-                                new Profile(
+                                new AccountName(
                                     String.valueOf(claims.get(NAME)),
                                     String.valueOf(claims.get(SHOWN))),
                                 new NewPasskey(ids.getAsLong(), key, name))));
   }
 
   /** Somebody without an account, and what they will sign in with. */
-  public record Newcomer(UserId userId, Profile profile, NewPasskey passkey) {}
+  public record Newcomer(UserId userId, AccountName profile, NewPasskey passkey) {}
 
   /** What a browser has made by a ticket, which is used up by that. */
   private Optional<PasskeyStore.Key> made(String server, String ticket, String credential) {

@@ -6,7 +6,6 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.TokenStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
@@ -63,7 +62,8 @@ public final class ResetStore {
     try (Query statement = sql.on(connection)) {
       statement.set("hash", code.value());
       statement.set("now", now);
-      return statement.one(row -> new Link(Rows.user(row), Credential.parse(row.getString(6))));
+      return statement.one(
+          row -> new Link(UserStore.readUser(row), Credential.parse(row.getString(6))));
     }
   }
 

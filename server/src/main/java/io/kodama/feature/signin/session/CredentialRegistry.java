@@ -1,11 +1,11 @@
 package io.kodama.feature.signin.session;
 
-import io.kodama.app.AuthStores;
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Credential.Holder;
 import io.kodama.core.store.Standing;
+import io.kodama.core.store.postgres.PostgresDatabase;
 import io.kodama.core.user.TokenStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
@@ -46,14 +46,14 @@ public final class CredentialRegistry {
    *     an application requests one for every page view
    */
   public CredentialRegistry(
-      AuthStores stores,
+      PostgresDatabase database,
       AccessTokens accessTokens,
       Duration shortLived,
       LongSupplier ids,
       InstantSource clock) {
-    this.users = stores.users();
-    this.tokens = stores.tokens();
-    this.store = stores.credentials();
+    this.users = new UserStore(database);
+    this.tokens = new TokenStore(database);
+    this.store = new CredentialStore(database);
     this.accessTokens = accessTokens;
     this.shortLived = shortLived;
     this.ids = ids;

@@ -6,13 +6,13 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.store.postgres.PostgresDatabase;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Keyset;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -87,15 +87,15 @@ public final class CredentialStore {
   }
 
   private static Entry entry(ResultSet row) throws SQLException {
-    Long room = Rows.longOrNull(row, 4);
+    Long room = SqlValues.longOrNull(row, 4);
     return new Entry(
         Kind.valueOf(row.getString(1).toUpperCase(Locale.ROOT)),
         row.getLong(2),
         row.getString(3),
         room == null ? null : new RoomId(room),
-        Rows.instant(row, 5),
-        Rows.instantOrNull(row, 6),
-        Rows.instantOrNull(row, 7),
+        SqlValues.instant(row, 5),
+        SqlValues.instantOrNull(row, 6),
+        SqlValues.instantOrNull(row, 7),
         Credential.parse(row.getString(8)));
   }
 

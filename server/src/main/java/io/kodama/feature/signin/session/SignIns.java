@@ -9,7 +9,6 @@ import io.kodama.core.user.TokenStore.NewSignIn;
 import io.kodama.core.user.TokenStore.Rotation;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
-import io.kodama.feature.signin.Accounts.Renewal;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.AuthConfig;

@@ -1,6 +1,5 @@
 package io.kodama.feature.signin.twofactor;
 
-import io.kodama.app.AuthStores;
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.auth.Origin;
 import io.kodama.core.auth.Secrets;
@@ -8,6 +7,8 @@ import io.kodama.core.auth.Tickets;
 import io.kodama.core.auth.Tickets.Purpose;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.TokenHash;
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.user.TokenStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.signin.session.Grant;
@@ -47,15 +48,16 @@ public final class SecondSteps {
   private final Secrets secrets = new Secrets();
 
   public SecondSteps(
-      AuthStores stores,
+      PostgresDatabase database,
       AccessTokens accessTokens,
       AuthConfig config,
       LongSupplier ids,
       InstantSource clock) {
-    this.store = stores.secondSteps();
-    this.users = stores.users();
-    this.tickets = accessTokens.tickets(stores.tokens());
-    this.signIns = new SignIns(users, stores.tokens(), accessTokens, config, ids, clock);
+    TokenStore tokens = new TokenStore(database);
+    this.store = new SecondStepStore(database);
+    this.users = new UserStore(database);
+    this.tickets = accessTokens.tickets(tokens);
+    this.signIns = new SignIns(users, tokens, accessTokens, config, ids, clock);
     this.clock = clock;
   }
 

@@ -1,7 +1,7 @@
 package io.kodama.platform.db.embedded;
 
-import io.kodama.core.store.postgres.PostgresDatabase;
 import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.ReachableHosts;
 import io.kodama.platform.db.Sql;
@@ -24,11 +24,11 @@ public final class DatabaseMove {
   private static final Sql HAS_PEOPLE = Sql.of("copy", "has_people");
   private static final Sql OWNS_TABLES = Sql.of("copy", "owns_tables");
 
-  private final PostgresDatabase from;
-  private final PostgresDatabase to;
+  private final Database from;
+  private final Database to;
 
   /** Both have the schema of this release. */
-  public DatabaseMove(PostgresDatabase from, PostgresDatabase to) {
+  public DatabaseMove(Database from, Database to) {
     this.from = from;
     this.to = to;
   }
@@ -48,11 +48,11 @@ public final class DatabaseMove {
     return isCopy && newest(to) <= newest(from);
   }
 
-  private static long newest(PostgresDatabase database) {
+  private static long newest(Database database) {
     return ask(database, NEWEST, row -> row.getLong(1));
   }
 
-  private static <T> T ask(PostgresDatabase database, Sql sql, Query.Reader<T> reader) {
+  private static <T> T ask(Database database, Sql sql, Query.Reader<T> reader) {
     return database.autocommit(
         "look at a database",
         connection -> {

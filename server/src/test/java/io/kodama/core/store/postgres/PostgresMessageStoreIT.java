@@ -49,7 +49,7 @@ class PostgresMessageStoreIT extends MessageStoreContractTest {
   void shouldCallDataUnstorableThatTheDatabaseItselfRefuses() {
     NewUser nul = new NewUser(new UserId(5), "nul\0", "x", null, NOW);
 
-    assertThatThrownBy(() -> store.users.create(nul)).isInstanceOf(UnstorableException.class);
+    assertThatThrownBy(() -> store.register(nul)).isInstanceOf(UnstorableException.class);
   }
 
   @Test

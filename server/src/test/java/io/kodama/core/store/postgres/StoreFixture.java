@@ -2,6 +2,7 @@ package io.kodama.core.store.postgres;
 
 import io.kodama.core.room.CursorStore;
 import io.kodama.core.room.PostgresRoomStore;
+import io.kodama.core.store.Actor;
 import io.kodama.core.store.AppendOutcome;
 import io.kodama.core.store.ChangeStoreContractTest;
 import io.kodama.core.store.RemoteMessageStore;
@@ -12,6 +13,8 @@ import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.feature.attachments.FileStore;
 import io.kodama.feature.notifications.store.DeviceStore;
 import io.kodama.feature.notifications.store.NoticeStore;
+import io.kodama.feature.signin.Admission;
+import io.kodama.feature.signin.RegistrationStore;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
@@ -25,6 +28,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
@@ -188,5 +192,14 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
   @Override
   public void close() {
     database.close();
+  }
+
+  /** Registers a user through open registration. Empty if the username is taken. */
+  public Optional<UserStore.User> register(NewUser user) {
+    Actor actor = new Actor(user.userId(), null, "");
+    return new RegistrationStore(database).create(user, new Admission.Open(), actor)
+            instanceof Admission.Outcome.Created(UserStore.User created, _)
+        ? Optional.of(created)
+        : Optional.empty();
   }
 }

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.MessageStoreContractTest;
+import io.kodama.core.store.Right;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.TokenStore;
 import io.kodama.core.user.TokenStore.RevokedSignIn;
-import io.kodama.core.user.TokenStore.Right;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.feature.integrations.bots.BotStore.Bot;
 import io.kodama.feature.integrations.bots.BotStore.Change;

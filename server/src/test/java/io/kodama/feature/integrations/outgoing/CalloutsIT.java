@@ -10,7 +10,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.kodama.app.Installation;
 import io.kodama.app.Server;
 import io.kodama.app.TestServers;
-import io.kodama.core.feature.Stores;
+import io.kodama.core.api.CoreStores;
 import io.kodama.core.store.postgres.PostgresMessageStore;
 import io.kodama.model.Draft;
 import io.kodama.model.RoomId;
@@ -173,7 +173,7 @@ class CalloutsIT {
 
   /** Makes a webhook that waits for a retry due now. Returns false while a delivery is running. */
   private static boolean skipBackoff() {
-    ListenerStore listeners = installation.stores().listeners();
+    ListenerStore listeners = new ListenerStore(installation.stores().database());
     Instant now = Instant.now();
     // Later than the first retries, and earlier than the end of a running delivery's lease.
     Instant later = now.plusSeconds(60);
@@ -203,7 +203,7 @@ class CalloutsIT {
   }
 
   private void sayTwoDaysAgo(String text) {
-    Stores stores = installation.stores();
+    CoreStores stores = installation.stores();
     RoomId id = RoomId.parse(room.substring(room.lastIndexOf('/') + 1)).orElseThrow();
     new PostgresMessageStore(stores.database(), installation.ids())
         .append(

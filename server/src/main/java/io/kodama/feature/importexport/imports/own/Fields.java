@@ -1,7 +1,6 @@
 package io.kodama.feature.importexport.imports.own;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.feature.compliance.RetentionStore;
 import io.kodama.model.VisibleText;
 import io.kodama.platform.config.TeamChoices;
 import io.kodama.platform.config.TeamConfig;
@@ -57,7 +56,8 @@ final class Fields {
   }
 
   static Optional<Integer> retentionDays(JsonNode parent) {
-    return number(parent.path("retention_days"), 0, RetentionStore.MAX_DAYS).map(Math::toIntExact);
+    return number(parent.path("retention_days"), 0, TeamConfig.MAX_RETENTION_DAYS)
+        .map(Math::toIntExact);
   }
 
   /** Applies the ranges of the settings API. */

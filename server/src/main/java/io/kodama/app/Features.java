@@ -1,0 +1,72 @@
+package io.kodama.app;
+
+import io.kodama.core.feature.CoreServices;
+import io.kodama.core.feature.Feature;
+import io.kodama.feature.admin.AdminFeature;
+import io.kodama.feature.attachments.AttachmentsFeature;
+import io.kodama.feature.compliance.ComplianceFeature;
+import io.kodama.feature.email.EmailFeature;
+import io.kodama.feature.emoji.EmojiFeature;
+import io.kodama.feature.importexport.ImportExportFeature;
+import io.kodama.feature.integrations.IntegrationsFeature;
+import io.kodama.feature.invitations.InvitationsFeature;
+import io.kodama.feature.mcp.McpFeature;
+import io.kodama.feature.notifications.NotificationsFeature;
+import io.kodama.feature.rooms.RoomsFeature;
+import io.kodama.feature.saved.SavedMessagesFeature;
+import io.kodama.feature.search.SearchFeature;
+import io.kodama.feature.signin.SignInFeature;
+import io.kodama.feature.users.UsersFeature;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The list of all features. Each is listed after the features that it depends on. */
+public final class Features {
+
+  private final List<Feature> all = new ArrayList<>();
+  private final List<Feature> replacements;
+
+  /**
+   * Creates the features without starting them.
+   *
+   * @param replacements each is used instead of the listed feature of its class
+   */
+  public Features(CoreServices core, Feature... replacements) {
+    this.replacements = List.of(replacements);
+    var users = add(new UsersFeature(core));
+    var rooms = add(new RoomsFeature(core));
+    var invitations = add(new InvitationsFeature(core));
+    var signIn = add(new SignInFeature(core, users));
+    var email = add(new EmailFeature(core, signIn, invitations));
+    var attachments = add(new AttachmentsFeature(core));
+    var integrations = add(new IntegrationsFeature(core));
+    add(new SearchFeature(core));
+    add(new NotificationsFeature(core));
+    add(new SavedMessagesFeature(core));
+    add(new EmojiFeature(core));
+    add(new ComplianceFeature(core, attachments));
+    add(new ImportExportFeature(core, attachments));
+    add(new AdminFeature(core, users, signIn, rooms, email, integrations));
+    add(new McpFeature(core));
+  }
+
+  public List<Feature> all() {
+    return List.copyOf(all);
+  }
+
+  public <T extends Feature> T get(Class<T> type) {
+    return all.stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
+  }
+
+  @SuppressWarnings("unchecked") // the replacement has the same class
+  private <T extends Feature> T add(T feature) {
+    T chosen =
+        (T)
+            replacements.stream()
+                .filter(feature.getClass()::isInstance)
+                .findFirst()
+                .orElse(feature);
+    all.add(chosen);
+    return chosen;
+  }
+}

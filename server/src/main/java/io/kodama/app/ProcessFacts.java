@@ -1,0 +1,36 @@
+package io.kodama.app;
+
+import io.kodama.core.api.ServerFacts;
+import io.kodama.platform.operations.Samples;
+import io.kodama.platform.runtime.Version;
+import io.kodama.platform.telemetry.Metrics;
+import java.time.Duration;
+
+/** What the API says of this process. */
+record ProcessFacts(String processId, Metrics metrics, Samples samples) implements ServerFacts {
+
+  @Override
+  public String service() {
+    return "kodama";
+  }
+
+  @Override
+  public String version() {
+    return Version.text();
+  }
+
+  @Override
+  public long connections() {
+    long elsewhere =
+        samples.processes().stream()
+            .filter(process -> !process.identity().processId().equals(processId))
+            .mapToLong(process -> process.levels().connections())
+            .sum();
+    return metrics.levels().connections() + elsewhere;
+  }
+
+  @Override
+  public void historyRead(Duration took) {
+    metrics.historyPage(took);
+  }
+}

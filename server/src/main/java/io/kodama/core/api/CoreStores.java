@@ -1,0 +1,56 @@
+package io.kodama.core.api;
+
+import io.kodama.core.audit.AuditStore;
+import io.kodama.core.room.PostgresRoomStore;
+import io.kodama.core.store.ChangeStore;
+import io.kodama.core.store.MessageStore;
+import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.postgres.PostgresChangeStore;
+import io.kodama.core.store.postgres.PostgresDatabase;
+import io.kodama.core.store.postgres.PostgresMessageStore;
+import io.kodama.core.user.ProfileStore;
+import io.kodama.core.user.SettingsStore;
+import io.kodama.core.user.TokenStore;
+import io.kodama.core.user.UserStore;
+import java.util.function.LongSupplier;
+
+/**
+ * The stores of the messaging core, on one database. Each feature creates its stores from {@link
+ * #database}.
+ */
+public record CoreStores(
+    PostgresDatabase database,
+    UserStore users,
+    ProfileStore profiles,
+    TokenStore tokens,
+    RoomStore rooms,
+    MessageStore messages,
+    ChangeStore changes,
+    SettingsStore settings,
+    AuditStore audit)
+    implements AutoCloseable {
+
+  /**
+   * Creates the stores.
+   *
+   * @param ids generates the ids of new messages
+   */
+  public static CoreStores on(PostgresDatabase database, LongSupplier ids) {
+    return new CoreStores(
+        database,
+        new UserStore(database),
+        new ProfileStore(database),
+        new TokenStore(database),
+        new PostgresRoomStore(database),
+        new PostgresMessageStore(database, ids),
+        new PostgresChangeStore(database),
+        new SettingsStore(database),
+        new AuditStore(database));
+  }
+
+  /** Closes the database. */
+  @Override
+  public void close() {
+    database.close();
+  }
+}

@@ -1,0 +1,28 @@
+package io.kodama.core.feature;
+
+import io.kodama.core.delivery.Delivery;
+import io.kodama.core.ingest.IngestLog;
+import io.kodama.core.live.LiveBus;
+import io.kodama.core.presence.Presence;
+import io.kodama.core.receipts.DeliveryReceipts;
+import io.kodama.platform.ratelimit.RateLimiter;
+import io.kodama.platform.runtime.StartFailure;
+
+/**
+ * The core's adapters: in memory for an embedded server, Redis and RabbitMQ in a cluster. Each
+ * connects on first use, so a process has only the connections that its roles need. Call these
+ * methods only from the thread that starts the server.
+ */
+public interface Adapters {
+  IngestLog ingest() throws StartFailure;
+
+  Delivery delivery() throws StartFailure;
+
+  Presence presence() throws StartFailure;
+
+  LiveBus live() throws StartFailure;
+
+  DeliveryReceipts receipts() throws StartFailure;
+
+  RateLimiter limiter() throws StartFailure;
+}

@@ -1,0 +1,38 @@
+package io.kodama.core.feature;
+
+import io.kodama.core.ingest.rabbit.UnusableBrokerException;
+import io.kodama.platform.config.ConfigException;
+import io.kodama.platform.runtime.StartFailure;
+import java.net.URI;
+import java.util.function.Supplier;
+
+/** Connects to Redis or RabbitMQ during start-up. */
+public final class ExternalService {
+
+  private ExternalService() {}
+
+  /**
+   * Reaches something that other processes run.
+   *
+   * @param where its address, which may hold a password
+   */
+  public static <T> T connect(String what, String where, String setting, Supplier<T> connect)
+      throws StartFailure {
+    try {
+      return connect.get();
+    } catch (UnusableBrokerException | ConfigException e) {
+      throw new StartFailure(String.valueOf(e.getMessage()), e);
+    } catch (RuntimeException e) {
+      throw StartFailure.unreachable(what, withoutPassword(where), setting, e);
+    }
+  }
+
+  private static String withoutPassword(String url) {
+    try {
+      URI uri = URI.create(url);
+      return uri.getHost() == null ? "the address given" : uri.getHost() + ":" + uri.getPort();
+    } catch (IllegalArgumentException e) {
+      return "the address given";
+    }
+  }
+}

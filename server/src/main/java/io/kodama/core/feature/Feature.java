@@ -1,0 +1,29 @@
+package io.kodama.core.feature;
+
+import io.kodama.model.UserId;
+import io.kodama.platform.runtime.StartFailure;
+
+/**
+ * The entry class of a feature. {@code app.Features} lists all of them.
+ *
+ * <p>A constructor only stores its arguments: {@link CoreServices} and the features that this one
+ * depends on. The thread that starts the server then calls {@link #start} and {@link
+ * #registerRoutes}. Register everything that must be closed with {@link CoreServices#lifecycle}.
+ */
+public interface Feature {
+
+  /**
+   * Called once in every process, before the port opens. Starts the background jobs of the
+   * process's roles.
+   */
+  default void start() throws StartFailure {}
+
+  /** Called once in a process with the API role, after {@link #start}. */
+  default void registerRoutes(ApiContext api) throws StartFailure {}
+
+  /**
+   * Adds what this feature stores about a user to the user's data export. Never add a credential.
+   * Called on a request's virtual thread.
+   */
+  default void exportUserData(UserId user, UserDataExport export) {}
+}

@@ -1,0 +1,23 @@
+package io.kodama.core.room;
+
+import io.kodama.model.Notify;
+import io.kodama.platform.db.SqlValues;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * @param level null for what the user wants in general
+ * @param mutedUntil nothing of what comes before is told, also not afterwards; null for not muted
+ */
+public record RoomWishes(@Nullable Notify level, @Nullable Instant mutedUntil) {
+  /** Reads the level and the end of the mute from two adjacent columns. */
+  public static RoomWishes read(ResultSet row, int firstColumn) throws SQLException {
+    String level = row.getString(firstColumn);
+    return new RoomWishes(
+        level == null ? null : Notify.valueOf(level.toUpperCase(Locale.ROOT)),
+        SqlValues.instantOrNull(row, firstColumn + 1));
+  }
+}

@@ -1,0 +1,123 @@
+package io.kodama.feature.admin;
+
+import io.kodama.core.api.CoreStores;
+import io.kodama.core.feature.ApiContext;
+import io.kodama.core.feature.CoreServices;
+import io.kodama.core.feature.DependsOn;
+import io.kodama.core.feature.Feature;
+import io.kodama.core.presence.Presence;
+import io.kodama.core.store.Actor;
+import io.kodama.core.user.ExternalIdStore;
+import io.kodama.core.user.UserStore.NewAdmins;
+import io.kodama.feature.email.EmailFeature;
+import io.kodama.feature.integrations.IntegrationsFeature;
+import io.kodama.feature.rooms.RoomsFeature;
+import io.kodama.feature.signin.SignInFeature;
+import io.kodama.feature.users.UsersFeature;
+import io.kodama.platform.config.AuthConfig;
+import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.runtime.StartFailure;
+import java.time.InstantSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The administration API: users, provisioning, server settings, the audit log and monitoring. */
+@DependsOn({
+  UsersFeature.class,
+  SignInFeature.class,
+  RoomsFeature.class,
+  EmailFeature.class,
+  IntegrationsFeature.class
+})
+public final class AdminFeature implements Feature {
+
+  private static final Logger LOG = LoggerFactory.getLogger(AdminFeature.class);
+
+  private final CoreServices core;
+  private final UsersFeature users;
+  private final SignInFeature signIn;
+  private final RoomsFeature rooms;
+  private final EmailFeature email;
+  private final IntegrationsFeature integrations;
+
+  public AdminFeature(
+      CoreServices core,
+      UsersFeature users,
+      SignInFeature signIn,
+      RoomsFeature rooms,
+      EmailFeature email,
+      IntegrationsFeature integrations) {
+    this.core = core;
+    this.users = users;
+    this.signIn = signIn;
+    this.rooms = rooms;
+    this.email = email;
+    this.integrations = integrations;
+  }
+
+  @Override
+  public void start() {
+    if (core.hasRole(ServerRole.API)) {
+      nameAdmins(core.config().auth());
+    }
+  }
+
+  @Override
+  public void registerRoutes(ApiContext api) throws StartFailure {
+    CoreStores stores = core.stores();
+    InstantSource clock = core.clock();
+    Presence presence = core.adapters().presence();
+    ExternalIds externalIds = new ExternalIds(new ExternalIdStore(core.database()));
+    api.add(new StatsRoutes(stores.rooms(), presence, api.facts(), clock));
+    api.add(new OperationsRoutes(api.facts().samples(), clock));
+    api.add(new SettingsRoutes(core.rules(), email.outbox().isPresent()));
+    api.add(new AuditRoutes(stores.audit()));
+    api.add(new ProvisioningRoutes(stores.users(), externalIds, core.ids(), clock));
+    api.add(
+        new AdminRoutes(stores.users(), signIn.credentials(), api.settings().accessTtl(), clock));
+    api.add(
+        new AdminRoomRoutes(
+            stores.users(),
+            stores.rooms(),
+            rooms.administration(api),
+            externalIds,
+            api.announcements(),
+            core.ids(),
+            clock));
+    api.add(
+        new PeopleRoutes(
+            users.people(),
+            signIn.resetCodes(),
+            email.outbox(),
+            presence,
+            api.arrivals(),
+            api.links(),
+            clock));
+    api.add(
+        new CredentialRoutes(
+            signIn.credentials(),
+            integrations.incomingWebhookAccounts(api),
+            integrations.outgoingWebhooks(),
+            clock));
+  }
+
+  /**
+   * Whoever is named and has not registered yet stays what everybody is until the next start: a
+   * name alone must not be worth anything to a stranger who takes it.
+   */
+  private void nameAdmins(AuthConfig auth) {
+    if (auth.admins().isEmpty()) {
+      return;
+    }
+    NewAdmins made =
+        core.stores().users().makeAdmins(auth.admins(), Actor.OPERATOR, core.clock().instant());
+    if (!made.named().isEmpty()) {
+      LOG.info("new administrators {}, named by auth.admins", made.named());
+    }
+    if (!made.unknown().isEmpty()) {
+      LOG.warn(
+          "auth.admins names users that do not exist: {}; once they have registered, start again",
+          made.unknown());
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package io.kodama.feature.compliance;
+
+import io.kodama.core.api.CoreStores;
+import io.kodama.core.feature.ApiContext;
+import io.kodama.core.feature.CoreServices;
+import io.kodama.core.feature.DependsOn;
+import io.kodama.core.feature.Feature;
+import io.kodama.feature.attachments.AttachmentsFeature;
+import io.kodama.feature.attachments.FilePorts;
+import io.kodama.feature.users.UsersFeature;
+import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.runtime.StartFailure;
+import java.util.Optional;
+
+/** Message retention, legal holds and the export of one user's data. */
+@DependsOn({AttachmentsFeature.class, UsersFeature.class})
+public final class ComplianceFeature implements Feature {
+
+  private final CoreServices core;
+  private final AttachmentsFeature attachments;
+
+  public ComplianceFeature(CoreServices core, AttachmentsFeature attachments) {
+    this.core = core;
+    this.attachments = attachments;
+  }
+
+  @Override
+  public void start() {
+    core.database().addCleanupTask("delete the data of released legal holds", HoldStore::sweep);
+    if (core.hasRole(ServerRole.WORKER)) {
+      Expiry retention =
+          new Expiry(
+              new PostgresRetentionStore(core.database()),
+              () -> core.rules().now().retentionDays(),
+              core.clock(),
+              core.metrics());
+      core.lifecycle().onStop("retention", retention::close);
+      retention.start();
+    }
+  }
+
+  @Override
+  public void registerRoutes(ApiContext api) throws StartFailure {
+    CoreStores stores = core.stores();
+    Optional<FilePorts.Kept> files = attachments.files().kept();
+    api.add(
+        new RetentionRoutes(
+            new PostgresRetentionStore(core.database()),
+            stores.rooms(),
+            core.rules(),
+            core.clock()));
+    api.add(new HoldRoutes(stores, files, core.clock()));
+    api.add(
+        new ArchiveRoutes(
+            new AccountArchive(stores, files, api.features()), stores.audit(), core.clock()));
+  }
+}

@@ -1,0 +1,70 @@
+package io.kodama.feature.email;
+
+import io.kodama.core.feature.ApiContext;
+import io.kodama.core.feature.CoreServices;
+import io.kodama.core.feature.DependsOn;
+import io.kodama.core.feature.Feature;
+import io.kodama.feature.invitations.InvitationsFeature;
+import io.kodama.feature.invitations.InviteValidator;
+import io.kodama.feature.signin.SignInFeature;
+import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.mail.Carrier;
+import io.kodama.platform.mail.smtp.SmtpCarrier;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/** Outgoing email: invitations, password resets and address verification. */
+@DependsOn({SignInFeature.class, InvitationsFeature.class})
+public final class EmailFeature implements Feature {
+
+  private final CoreServices core;
+  private final SignInFeature signIn;
+  private final InvitationsFeature invitations;
+
+  public EmailFeature(CoreServices core, SignInFeature signIn, InvitationsFeature invitations) {
+    this.core = core;
+    this.signIn = signIn;
+    this.invitations = invitations;
+  }
+
+  /** Returns the email queue, or empty if no mail server is configured. */
+  public Optional<LetterStore> outbox() {
+    return core.config().mail().map(_ -> new LetterStore(core.database()));
+  }
+
+  @Override
+  public void start() {
+    if (core.hasRole(ServerRole.API) && core.config().mail().isPresent()) {
+      Mailer mailer = mailer(new SmtpCarrier(core.config().mail().get()), core.clock());
+      core.lifecycle().onStop("the mailer", mailer::close);
+      mailer.start();
+    }
+  }
+
+  /** Creates the job that sends queued email. The caller starts and closes it. */
+  public Mailer mailer(Carrier transport, InstantSource clock) {
+    return new Mailer(
+        new Mailer.Desk(
+            new LetterStore(core.database()),
+            signIn.resetCodes(),
+            invitations.service(),
+            core.rules()),
+        transport,
+        core.config().http().publicUrl().orElseThrow(),
+        clock,
+        core.metrics());
+  }
+
+  @Override
+  public void registerRoutes(ApiContext api) {
+    api.add(
+        new LetterRoutes(
+            outbox(),
+            core.rules(),
+            invitations.service(),
+            new InviteValidator(core.rules(), api.access()),
+            signIn.limits(api),
+            api.limits(),
+            core.clock()));
+  }
+}

@@ -1,0 +1,21 @@
+package io.kodama.feature.emoji;
+
+import io.kodama.core.feature.ApiContext;
+import io.kodama.core.feature.CoreServices;
+import io.kodama.core.feature.Feature;
+
+/** Custom emoji. */
+public final class EmojiFeature implements Feature {
+
+  private final CoreServices core;
+
+  public EmojiFeature(CoreServices core) {
+    this.core = core;
+  }
+
+  @Override
+  public void registerRoutes(ApiContext api) {
+    api.add(
+        new EmojiRoutes(new EmojiStore(core.database()), core.rules(), api.limits(), core.clock()));
+  }
+}

@@ -1,0 +1,24 @@
+package io.kodama.feature.invitations;
+
+import io.kodama.core.feature.ApiContext;
+import io.kodama.core.feature.CoreServices;
+import io.kodama.core.feature.Feature;
+
+/** Invitation links. */
+public final class InvitationsFeature implements Feature {
+
+  private final CoreServices core;
+
+  public InvitationsFeature(CoreServices core) {
+    this.core = core;
+  }
+
+  public Invitations service() {
+    return new Invitations(new InviteStore(core.database()), core.ids(), core.clock());
+  }
+
+  @Override
+  public void registerRoutes(ApiContext api) {
+    api.add(new InviteRoutes(service(), core.rules(), api.access(), api.arrivals(), api.links()));
+  }
+}

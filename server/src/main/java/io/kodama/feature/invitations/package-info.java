@@ -1,0 +1,5 @@
+/** Invitation links. */
+@NullMarked
+package io.kodama.feature.invitations;
+
+import org.jspecify.annotations.NullMarked;

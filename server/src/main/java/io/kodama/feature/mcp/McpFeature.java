@@ -1,0 +1,27 @@
+package io.kodama.feature.mcp;
+
+import io.kodama.core.feature.ApiContext;
+import io.kodama.core.feature.CoreServices;
+import io.kodama.core.feature.Feature;
+
+/**
+ * The Model Context Protocol endpoint for AI assistants. Its tools call the routes of the features
+ * that are listed before it.
+ */
+public final class McpFeature implements Feature {
+
+  private final CoreServices core;
+
+  public McpFeature(CoreServices core) {
+    this.core = core;
+  }
+
+  @Override
+  public void registerRoutes(ApiContext api) {
+    Assistants tokens =
+        new Assistants(
+            new AssistantStore(core.database()), core.revocations(), core.ids(), core.clock());
+    api.api().requireAllowedOrigin(AssistantRoutes.PATH);
+    api.add(new AssistantRoutes(tokens, new AssistantTools(api.api().endpoints()), api.links()));
+  }
+}

@@ -1,0 +1,53 @@
+package io.kodama.feature.search;
+
+import io.kodama.core.feature.ApiContext;
+import io.kodama.core.feature.CoreServices;
+import io.kodama.core.feature.Feature;
+import io.kodama.feature.search.index.lucene.LuceneShelf;
+import io.kodama.platform.runtime.StartFailure;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Full-text search. Each API process keeps a Lucene index of all messages. */
+public final class SearchFeature implements Feature {
+
+  private static final Logger LOG = LoggerFactory.getLogger(SearchFeature.class);
+
+  private final CoreServices core;
+  private final Supplier<Optional<Finder>> service;
+
+  public SearchFeature(CoreServices core) {
+    this(core, () -> open(core));
+  }
+
+  public SearchFeature(CoreServices core, Supplier<Optional<Finder>> service) {
+    this.core = core;
+    this.service = service;
+  }
+
+  @Override
+  public void registerRoutes(ApiContext api) {
+    api.add(new SearchRoutes(service.get(), core.stores().changes(), core.clock()));
+  }
+
+  /** Opens the index and starts to fill it. If that fails, the server runs without search. */
+  private static Optional<Finder> open(CoreServices core) {
+    Path folder = core.config().searchDir();
+    SearchStore store = new PostgresSearchStore(core.database());
+    try {
+      Indexes indexes = Indexes.open(new LuceneShelf(folder), store, core.metrics());
+      core.lifecycle().onStop("the search index", indexes::close);
+      return Optional.of(new Finder(store, indexes::answering));
+    } catch (IOException e) {
+      LOG.warn(
+          "nobody can search on this server: the folder {} cannot be used ({}); see search.dir",
+          folder,
+          StartFailure.root(e));
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package io.kodama.feature.users;
+
+import io.kodama.core.feature.ApiContext;
+import io.kodama.core.feature.CoreServices;
+import io.kodama.core.feature.Feature;
+import io.kodama.platform.runtime.StartFailure;
+
+/** The user directory, profiles, avatars and user lists in CSV. */
+public final class UsersFeature implements Feature {
+
+  private final CoreServices core;
+
+  public UsersFeature(CoreServices core) {
+    this.core = core;
+  }
+
+  public People people() {
+    return new People(new PeopleStore(core.database()), core.revocations(), core.clock());
+  }
+
+  @Override
+  public void registerRoutes(ApiContext api) throws StartFailure {
+    api.add(
+        new UserRoutes(
+            core.stores(), core.adapters().presence(), api.views(), api.limits(), core.clock()));
+    api.add(new PictureRoutes(core.stores().profiles(), api.limits()));
+    api.add(new RosterRoutes(people()));
+  }
+}

@@ -1,0 +1,359 @@
+package io.kodama.platform.db;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import io.kodama.platform.config.ConfigException;
+import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.runtime.HostLookup;
+import io.kodama.platform.telemetry.Metrics;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.MigrationInfo;
+import org.flywaydb.core.api.MigrationState;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.ServerErrorMessage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The connection pool, the schema and the rule for errors. Thread-safe; calls block and belong on
+ * virtual threads.
+ *
+ * <p>A transaction that lost a race (serialisation, deadlock, a key that two took at once) is run
+ * again a few times. What remains is one of three: the database is away ({@link
+ * StoreUnavailableException}), it refuses the data ({@link UnstorableException}), or our statement
+ * is wrong ({@link IllegalStateException}), which nobody may mistake for bad data.
+ */
+public class Database implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Database.class);
+  private static final Sql WRITTEN = Sql.of("database", "written_position");
+  private static final int ATTEMPTS = 5;
+  private static final Set<String> RACES = Set.of("40001", "40P01");
+  private static final Set<String> RACING_KEYS =
+      Set.of("messages_message_id_key", "messages_client_key", "push_devices_address");
+
+  private final DbConfig config;
+  private final PatientConnector connector;
+  private final HikariDataSource pool;
+  private final ReadinessProbe probe;
+
+  private volatile @Nullable Standby standby;
+
+  /** Opens the pool; the database need not answer yet. */
+  @SuppressWarnings("this-escape") // the probe uses only fields of this class
+  public Database(DbConfig config) {
+    this.config = config;
+    connector = new PatientConnector(config, "db.url");
+    pool = new HikariDataSource(connections(config, connector, "kodama"));
+    probe = new ReadinessProbe(this::answers);
+  }
+
+  /** A pool that is not opened yet. */
+  public static HikariConfig connections(DbConfig config, PatientConnector connector, String name) {
+    HikariConfig hikari = new HikariConfig();
+    hikari.setDataSource(connector);
+    hikari.setMaximumPoolSize(config.poolSize());
+    hikari.setMinimumIdle(Math.min(2, config.poolSize()));
+    hikari.setConnectionTimeout(config.timeout().toMillis());
+    hikari.setInitializationFailTimeout(-1);
+    hikari.setAutoCommit(false);
+    hikari.setPoolName(name);
+    return hikari;
+  }
+
+  /**
+   * Has a standby answer questions from now on, as far as it can. Nothing depends on it: what it
+   * cannot answer, or not yet, the primary does.
+   *
+   * @throws ConfigException if the standby is behind a pooler that shares sessions
+   */
+  public void readFrom(DbConfig standbyConfig, Metrics metrics) {
+    standby = new Standby(standbyConfig, this::written, metrics);
+  }
+
+  private long written() {
+    return autocommit(
+        "read how much was written",
+        connection -> {
+          try (Query statement = WRITTEN.on(connection)) {
+            return statement.one(row -> row.getLong(1)).orElseThrow();
+          }
+        });
+  }
+
+  /**
+   * Migrates the schema. If several servers do this at once, one migrates and the others wait.
+   *
+   * @throws OutdatedSchemaException when it is not, and our user may not change it
+   * @throws NewerSchemaException when a newer server has changed it in a way this one does not know
+   * @throws ConfigException if the database is behind a pooler that shares sessions
+   */
+  public void migrate() {
+    migrate(schema -> {});
+  }
+
+  /**
+   * The same.
+   *
+   * @param before hears the version that the schema has, when there is one and it is about to
+   *     change
+   */
+  public void migrate(Consumer<String> before) {
+    Flyway flyway =
+        Flyway.configure()
+            // Connections of its own: a migration may take longer than a call is allowed to.
+            .dataSource(
+                new ReachableHosts(new HostLookup()).in(config.url()),
+                config.user(),
+                config.password())
+            .locations("classpath:db/migration")
+            .ignoreMigrationPatterns("*:future")
+            .load();
+    try {
+      connector.requireSessionPooling();
+      refuseNewerSchema(flyway);
+      if (flyway.info().pending().length > 0) {
+        if (!mayChangeSchema()) {
+          throw new OutdatedSchemaException(config.user());
+        }
+        MigrationInfo present = flyway.info().current();
+        if (present != null) {
+          before.accept(String.valueOf(present.getVersion()));
+        }
+        flyway.migrate();
+      }
+    } catch (FlywayException | SQLException e) {
+      throw new StoreUnavailableException(
+          "the schema cannot be brought up to date: " + e.getMessage(), e);
+    }
+  }
+
+  private boolean mayChangeSchema() {
+    return autocommit(
+        "rights on the schema",
+        connection -> {
+          try (Query statement = Sql.of("database", "may_change_schema").on(connection)) {
+            return statement.one(row -> row.getBoolean(1)).orElseThrow();
+          }
+        });
+  }
+
+  private static void refuseNewerSchema(Flyway flyway) {
+    for (MigrationInfo applied : flyway.info().applied()) {
+      MigrationState state = applied.getState();
+      if (state == MigrationState.FUTURE_SUCCESS || state == MigrationState.FUTURE_FAILED) {
+        throw new NewerSchemaException(String.valueOf(applied.getVersion()));
+      }
+    }
+  }
+
+  /** Keeps the first value ever given for a key, and returns the one that is kept. */
+  public String installationFact(String key, String value) {
+    return autocommit(
+        "installation fact",
+        connection -> {
+          try (Query statement = Sql.of("database", "installation_fact").on(connection)) {
+            statement.set("key", key);
+            statement.set("value", value);
+            return statement.one(row -> row.getString(1)).orElseThrow();
+          }
+        });
+  }
+
+  /** Whether the database answered within the last seconds. Does not block. */
+  public boolean isReady() {
+    return probe.isReady();
+  }
+
+  @Override
+  public void close() {
+
+    Standby reading = standby;
+    if (reading != null) {
+      reading.close();
+    }
+
+    probe.close();
+    pool.close();
+  }
+
+  /** Statements on one connection. */
+  public interface Work<T> {
+    T run(Connection connection) throws SQLException;
+  }
+
+  /** What a statement is given. */
+  @FunctionalInterface
+  public interface Values {
+    void set(Query statement) throws SQLException;
+  }
+
+  /** Runs one statement, and returns how many rows it changed. */
+  public int write(String what, Sql sql, Values values) {
+    return transact(
+        what,
+        connection -> {
+          try (Query statement = sql.on(connection)) {
+            values.set(statement);
+            return statement.update();
+          }
+        });
+  }
+
+  /**
+   * Answers a question, a single statement, with all that is committed now; a standby may do it.
+   * Costs the primary one short look at its log then: for questions that are more work than that.
+   */
+  public <T> T read(String what, Work<T> question) {
+    Standby reading = standby;
+    return Optional.ofNullable(reading)
+        .flatMap(asked -> asked.askAsOfNow(what, question))
+        .orElseGet(() -> autocommit(what, question));
+  }
+
+  /**
+   * Answers a question, a single statement; a standby may do it when its answer is new enough by
+   * what it says.
+   */
+  public <T> T read(String what, Work<T> question, Predicate<T> isNewEnough) {
+    Standby reading = standby;
+    return Optional.ofNullable(reading)
+        .flatMap(asked -> asked.ask(what, question, isNewEnough))
+        .orElseGet(() -> autocommit(what, question));
+  }
+
+  /** Runs work as one transaction: committed when it returns, rolled back when it throws. */
+  public <T> T transact(String what, Work<T> work) {
+    return unlessRaced(what, () -> inTransaction(work));
+  }
+
+  /**
+   * Runs work that is a single statement. It is its own transaction, and takes one trip to the
+   * database instead of two.
+   */
+  public <T> T autocommit(String what, Work<T> statement) {
+    return unlessRaced(what, () -> alone(statement));
+  }
+
+  private interface Attempt<T> {
+    T run() throws SQLException;
+  }
+
+  private static <T> T unlessRaced(String what, Attempt<T> work) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return work.run();
+      } catch (SQLException e) {
+        if (attempt == ATTEMPTS || !isRace(e)) {
+          throw translated(what, e);
+        }
+        LOG.debug("{} lost a race, running it again: {}", what, e.getMessage());
+      }
+    }
+  }
+
+  private <T> T alone(Work<T> statement) throws SQLException {
+    try (Connection connection = pool.getConnection()) {
+      connection.setAutoCommit(true); // until the pool has it back
+      return statement.run(connection);
+    }
+  }
+
+  private <T> T inTransaction(Work<T> work) throws SQLException {
+    try (Connection connection = pool.getConnection()) {
+      try {
+        beginTransaction(connection);
+        T result = work.run(connection);
+        connection.commit();
+        return result;
+      } catch (SQLException | RuntimeException e) {
+        rollback(connection, e);
+        throw e;
+      }
+    }
+  }
+
+  /** Called at the start of each transaction. Does nothing by default. */
+  protected void beginTransaction(Connection connection) throws SQLException {}
+
+  private static void rollback(Connection connection, Exception cause) {
+    try {
+      connection.rollback();
+    } catch (SQLException e) {
+      cause.addSuppressed(e);
+    }
+  }
+
+  private static boolean isRace(SQLException e) {
+    String state = e.getSQLState();
+    return state != null && (RACES.contains(state) || (isUnique(e) && isRacingKey(e)));
+  }
+
+  private static boolean isUnique(SQLException e) {
+    return "23505".equals(e.getSQLState());
+  }
+
+  private static @Nullable String constraint(SQLException e) {
+    ServerErrorMessage detail = e instanceof PSQLException p ? p.getServerErrorMessage() : null;
+    return detail == null ? null : detail.getConstraint();
+  }
+
+  private static boolean isRacingKey(SQLException e) {
+    String constraint = constraint(e);
+    return constraint != null && RACING_KEYS.contains(constraint);
+  }
+
+  /**
+   * A new message that meets a standing one: never the message's fault, so it is not "bad data".
+   */
+  private static boolean isBrokenOrder(SQLException e) {
+    String constraint = constraint(e);
+    return isUnique(e) && constraint != null && constraint.startsWith("messages_");
+  }
+
+  private static RuntimeException translated(String what, SQLException e) {
+    String state = e.getSQLState() == null ? "08000" : e.getSQLState();
+    String message = what + ": " + e.getMessage();
+    if (isBrokenOrder(e)) {
+      return new IllegalStateException(message, e);
+    }
+    if (isRace(e)) {
+      return new StoreUnavailableException(message, e);
+    }
+    return switch (state.substring(0, 2)) {
+      case "22", "23" -> new UnstorableException(message, e);
+      case "08", "53", "55", "57", "58", "25", "40", "XX" ->
+          new StoreUnavailableException(message, e);
+      default -> new IllegalStateException(message, e);
+    };
+  }
+
+  /** A pooler can change its mode while connections stay open. */
+  private boolean keepsItsSession(Connection connection) throws SQLException {
+    if (SessionPooling.hasOwnMark(connection)) {
+      return true;
+    }
+    LOG.error("db.url: {}", SessionPooling.REQUIRED);
+    connector.recheckPooling();
+    pool.getHikariPoolMXBean().softEvictConnections();
+    return false;
+  }
+
+  private boolean answers() {
+    try (Connection connection = pool.getConnection()) {
+      connection.setAutoCommit(true);
+      return connection.isValid(2) && keepsItsSession(connection);
+    } catch (SQLException e) {
+      LOG.debug("the database does not answer: {}", e.getMessage());
+      return false;
+    }
+  }
+}
