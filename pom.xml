@@ -14,8 +14,8 @@
     </license>
   </licenses>
 
-  <!-- In build order: the local cluster knows nothing of the server but how to start its jar, so the
-       server's own integration tests can use it; the client knows the wire contract only. -->
+  <!-- In build order. The local cluster only starts the server's jar and does not depend on its code, so the server's integration
+       tests can use it. The client depends only on the wire contract. -->
   <modules>
     <module>testing</module>
     <module>deploy/local</module>
@@ -54,7 +54,7 @@
       -XepOpt:NullAway:OnlyNullMarked=true -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF
       ${errorprone.unused}
     </errorprone>
-    <!-- The most expensive checks for libraries that Kodama does not use: Guava, Truth, Joda-Time, Protocol Buffers, RxJava,
+    <!-- Disables the most expensive checks for libraries that Kodama does not use: Guava, Truth, Joda-Time, Protocol Buffers, RxJava,
          Flogger, Mockito, Android, AutoValue, JUnit 3 and 4, and Error Prone's own API and annotations. -->
     <errorprone.unused>
       -Xep:ForOverride:OFF -Xep:DistinctVarargsChecker:OFF -Xep:TruthIncompatibleType:OFF -Xep:TruthAssertExpected:OFF
@@ -71,8 +71,8 @@
       -Xep:LenientFormatStringValidation:OFF -Xep:ExpensiveLenientFormatString:OFF -Xep:FormatStringShouldUsePlaceholders:OFF
       -Xep:CheckNotNullMultipleTimes:OFF
     </errorprone.unused>
-    <!-- Tests start dozens of JVMs that live for seconds: optimising their code would take most of two cores, and
-         verifying it an eighth of each start. The servers of the browser's tests and of the package's check verify it. -->
+    <!-- Tests start dozens of JVMs that live for seconds. The optimizing compiler would take most of two cores, and bytecode
+         verification an eighth of each startup. Verification stays on for the servers of the browser tests and the package check. -->
     <short.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</short.jvm>
     <!-- Set by scripts/test where the kernel offers transparent huge pages. -->
     <huge.pages/>
@@ -82,7 +82,7 @@
     <server.forks>2</server.forks>
     <!-- For cassandra, bench and verify. The default tier leaves them out, so the system tier also runs their untagged tests. -->
     <tool.tests.included/>
-    <!-- The server's tests can be switched separately, so that a second Maven process runs the rest beside them. -->
+    <!-- The server's tests can be skipped separately, so that a second Maven process can run the other modules in parallel. -->
     <skipTests>false</skipTests>
     <skipServerTests>${skipTests}</skipServerTests>
   </properties>
@@ -153,7 +153,7 @@
         <artifactId>java-driver-core</artifactId>
         <version>4.19.3</version>
         <exclusions>
-          <!-- not needed: a clock for its own timestamps, and another way to read -->
+          <!-- Unused: the native clock for driver timestamps, and the reactive API. -->
           <exclusion>
             <groupId>com.github.jnr</groupId>
             <artifactId>*</artifactId>
@@ -187,7 +187,7 @@
         <version>${archunit.version}</version>
         <scope>test</scope>
       </dependency>
-      <!-- Tika and Commons Compress ask for different ones. -->
+      <!-- Tika and Commons Compress depend on different versions. -->
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
@@ -245,8 +245,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- One run per module for every kind of test, so that the totals at the end are all there is.
-                 *Test: no I/O. *ContractTest, *IT: real services that the tests start themselves. -->
+            <!-- All kinds of tests run in one execution per module, so that the final totals are complete. *Test: no I/O.
+                 *ContractTest, *IT: real services that the tests start. -->
             <includes>
               <include>**/*Test.java</include>
               <include>**/*IT.java</include>
@@ -256,7 +256,7 @@
             <forkCount>1</forkCount>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <argLine>-Xms512m -Xmx1g ${huge.pages} ${short.jvm} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
-            <!-- for the servers that tests start -->
+            <!-- JVM options for the servers that tests start. -->
             <environmentVariables>
               <KODAMA_JAVA_OPTS>${short.jvm}</KODAMA_JAVA_OPTS>
             </environmentVariables>
@@ -324,7 +324,7 @@
         <server.forks>1</server.forks>
       </properties>
     </profile>
-    <!-- Runs the gates in a build directory of their own, so that tests can run beside them: mvn -Plint test-compile. -->
+    <!-- Runs the quality gates in a separate build directory, so that tests can run in parallel: mvn -Plint test-compile. -->
     <profile>
       <id>lint</id>
       <properties>
@@ -346,8 +346,8 @@
         <maven.test.failure.ignore>true</maven.test.failure.ignore>
       </properties>
     </profile>
-    <!-- The gates are on unless -Dquick is given: formatting, javac warnings, Error Prone and NullAway as
-         errors, one version of every dependency. -Dquick also skips the tests. -->
+    <!-- Quality gates, active unless -Dquick is given: formatting, dependency convergence, and javac, Error Prone and NullAway
+         warnings as errors. -Dquick also skips the tests. -->
     <profile>
       <id>gates</id>
       <activation>

@@ -62,7 +62,7 @@
       <artifactId>logback-classic</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- only so that the server's jar, which BenchIT starts, is built before; nothing of it is on the class path -->
+    <!-- Build order only: BenchIT starts the server's jar. Nothing from it is on the class path. -->
     <dependency>
       <groupId>io.kodama</groupId>
       <artifactId>kodama-server</artifactId>

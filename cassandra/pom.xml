@@ -12,7 +12,7 @@
   <name>Kodama history in Cassandra</name>
 
   <dependencies>
-    <!-- what the server has already: this is loaded beside it -->
+    <!-- Provided by the server, which loads this module at runtime. -->
     <dependency>
       <groupId>io.kodama</groupId>
       <artifactId>kodama-server</artifactId>
@@ -23,7 +23,7 @@
       <groupId>org.apache.cassandra</groupId>
       <artifactId>java-driver-core</artifactId>
       <exclusions>
-        <!-- the server's; the driver is tested with them -->
+        <!-- The server provides these, and the driver is tested with its versions. -->
         <exclusion>
           <groupId>io.netty</groupId>
           <artifactId>*</artifactId>
@@ -38,7 +38,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- tests -->
+    <!-- Test dependencies. -->
     <dependency>
       <groupId>io.kodama</groupId>
       <artifactId>kodama-local</artifactId>
@@ -63,7 +63,7 @@
             <exclude>**/RemoteDifferenceIT.java</exclude>
             <exclude>**/*$*</exclude>
           </excludes>
-          <!-- for the nodes that tests start too: they live for a minute -->
+          <!-- Also applies to the short-lived Cassandra nodes that tests start. -->
           <environmentVariables>
             <JDK_JAVA_OPTIONS>-XX:TieredStopAtLevel=1</JDK_JAVA_OPTIONS>
           </environmentVariables>
@@ -72,7 +72,7 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <!-- the contract of the port, and a PostgreSQL, which stand with the server's tests -->
+      <!-- Reuses the store contract tests and the PostgreSQL fixture from the server's tests. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
@@ -107,7 +107,7 @@
           </testIncludes>
         </configuration>
       </plugin>
-      <!-- a folder beside the server's jar, where it looks -->
+      <!-- The server loads the adapter from this directory next to its jar. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -149,7 +149,7 @@
         </property>
       </activation>
       <dependencies>
-        <!-- only so that the jars of a Cassandra are there before; nothing of it is on the class path -->
+        <!-- Build order only: the tests need the Cassandra jars. Nothing from it is on the class path. -->
         <dependency>
           <groupId>io.kodama</groupId>
           <artifactId>kodama-cassandra-node</artifactId>

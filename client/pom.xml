@@ -13,7 +13,7 @@
   <description>A live connection to a Kodama chat server that stays: it reconnects, resumes, and sends each message once</description>
 
   <properties>
-    <!-- applications are not on the newest Java -->
+    <!-- Supports applications on an older Java version than the server. -->
     <maven.compiler.release>21</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
   </properties>
@@ -80,7 +80,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- what a project needs of it that is not here: ./kodama package -->
+    <!-- Builds the artifacts that other projects need. Used by ./kodama package. -->
     <profile>
       <id>publish</id>
       <build>

@@ -49,7 +49,7 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- only so that the server's jar, which VerifyIT starts, is built before; nothing of it is on the class path -->
+    <!-- Only ensures that the server jar, which VerifyIT starts, is built first. None of it is on the class path. -->
     <dependency>
       <groupId>io.kodama</groupId>
       <artifactId>kodama-server</artifactId>
@@ -89,7 +89,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- what servers under test load, and nothing else of this tool -->
+          <!-- The clock agent that servers under test load. It contains nothing else of this tool. -->
           <execution>
             <id>clock</id>
             <goals>

@@ -11,7 +11,7 @@
   <artifactId>kodama-jmh</artifactId>
   <name>Kodama microbenchmarks</name>
 
-  <!-- Benchmarks of the server's inner parts, in the packages of those parts, which show them to nobody else. -->
+  <!-- Microbenchmarks of server internals. They share the packages of the measured classes, which are package-private. -->
   <dependencies>
     <dependency>
       <groupId>io.kodama</groupId>

@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
     xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- Without a parent: Cassandra runs with its own versions of what others use too. -->
+  <!-- No parent POM: Cassandra needs its own versions of shared dependencies. -->
   <groupId>io.kodama</groupId>
   <artifactId>kodama-cassandra-node</artifactId>
   <version>0.2.0-SNAPSHOT</version>
@@ -19,7 +19,7 @@
 
   <build>
     <plugins>
-      <!-- nothing to format, but mvn spotless:apply looks for it in every module -->
+      <!-- Nothing to format, but mvn spotless:apply requires the plugin in every module. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>

@@ -1,10 +1,11 @@
 #!/bin/sh
-# Runs a node that shares a few cores with the rest of a cluster. It does without what the system does not allow.
+# Runs a node that shares a few cores with the rest of a cluster. Settings that the system rejects are skipped.
 {
-  # Its idle threads look for work every ten microseconds, which takes a quarter of its time. So they sleep for up to a millisecond.
+  # Idle Cassandra threads poll every ten microseconds, which takes a quarter of its CPU time. A larger timer slack
+  # lets them sleep for up to a millisecond.
   echo 1000000 >/proc/self/timerslack_ns
-  # Where Linux shares the cores by session, all its threads together get as much as one gateway, or one of PostgreSQL's
-  # processes. This gives them three times as much; only root may.
+  # With Linux autogroup scheduling, all its threads together get the CPU share of one gateway or one PostgreSQL
+  # process. This triples that share. Requires root.
   echo -5 >/proc/self/autogroup
 } 2>/dev/null
 exec "$@"

@@ -1,18 +1,19 @@
-// Two people chat, twice a second each, through whatever happens to the server, and hold it to what it promises: every message
-// is in the history and was seen by both, once and in one order. Node 22 or newer.
-//
-//   node chat.mjs http://localhost:8080 [ROOM COUNT]     goes on in a room that an earlier call has printed
-//
-// A line on stdin names what has just been broken; answered is how long a message has taken at most since the last answer, as
-// soon as messages are quick again. They stop when stdin ends; then it prints the room and how many messages it has.
+// Two users each send two messages per second during failures, and the script verifies the delivery
+// guarantee: every message is stored and received by both, once and in the same order. Requires
+// Node 22 or newer.
+//   node chat.mjs http://localhost:8080 [ROOM COUNT]    ROOM COUNT continues a room printed by an
+// earlier run
+// Each line on stdin names a component that was just killed. Once latency is back to normal, the
+// script prints the highest latency since its previous report. At end of input it prints the room
+// and its message count.
 import {createInterface} from 'node:readline';
 
 const [server, earlierRoom, earlierCount = '0'] = process.argv.slice(2);
 const api = `${server}/api/v1`;
-const PACE = 500; // ms between two messages of one person
-const QUICK = 1000; // ms from one to the other, on a day on which nothing breaks
-const PATIENCE = 120_000; // ms until a message that has not come is lost
-const sent = new Map(); // content -> {at, seen: how many have seen it, took: ms until both had}
+const PACE = 500; // ms between two messages of one user
+const QUICK = 1000; // normal delivery latency limit, in ms
+const PATIENCE = 120_000; // ms after which an undelivered message counts as lost
+const sent = new Map(); // content -> {at, seen: number of receivers, took: ms until both received it}
 
 const pause = ms => new Promise(resolve => setTimeout(resolve, ms));
 
@@ -38,13 +39,16 @@ async function call(token, path, body) {
 class Person {
   waiting = new Map(); // client_id -> frame, until it is acknowledged
   acked = 0;
-  heard = 0; // when the server last said something
+  heard = 0; // time of the last frame from the server
 
   constructor(name, token) {
     Object.assign(this, {name, token});
   }
 
-  /** Signs in, asks for what was missed, and repeats what was not acknowledged; again whenever the connection is lost. */
+  /**
+   * Connects, syncs missed messages and resends unacknowledged ones. Repeats whenever the
+   * connection is lost.
+   */
   connect() {
     const socket = (this.socket = new WebSocket(`${server.replace('http', 'ws')}/ws`));
     this.heard = Date.now();
@@ -106,7 +110,10 @@ class Person {
 
 const took = ({at, took}) => took ?? Date.now() - at;
 
-/** The longest way of a message sent since then, once those of the last seconds are quick. */
+/**
+ * Waits until recent messages are fast again, then returns the highest latency since the given
+ * time.
+ */
 async function worst(since) {
   for (;;) {
     await pause(5 * QUICK);

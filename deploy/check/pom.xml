@@ -23,7 +23,7 @@
       <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Helm itself, as a native library -->
+    <!-- Helm as a native library. -->
     <dependency>
       <groupId>com.marcnuri.helm-java</groupId>
       <artifactId>helm-java</artifactId>
@@ -36,14 +36,14 @@
       <version>${helm.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- what Kubernetes accepts, made from its own description -->
+    <!-- Kubernetes models generated from its API specification, to validate the chart. -->
     <dependency>
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-api</artifactId>
       <version>27.0.1</version>
       <scope>test</scope>
     </dependency>
-    <!-- the same of the Gateway API -->
+    <!-- The same for the Gateway API. -->
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-model-gatewayapi</artifactId>

@@ -1,15 +1,13 @@
-# A whole Kodama with everything it needs, able to lose any part:
-#
-#   cd deploy/compose && docker compose up --build      chat at http://localhost:3000, API at http://localhost:8080
-#   docker compose --profile small up --build           one of each, for a laptop
-#
-# Needs Docker Compose 2.20 or newer. Passwords are made when it starts for the first time: see `secrets`. Ports are in
-# .env; how to run it for others stands in docs/operations.md. The services read the configuration files of ../nginx,
-# ../postgres, ../prometheus, ../rabbitmq and ../redis, which ./kodama cluster runs too.
+# A highly available Kodama cluster with all its services:
+#   cd deploy/compose && docker compose up --build    web app at http://localhost:3000, API at http://localhost:8080
+#   docker compose --profile small up --build         one instance of each service, for a laptop
+# Requires Docker Compose 2.20 or newer. Passwords are generated on the first start: see `secrets`. Ports are set in
+# .env. For production use, see docs/operations.md. The services use the configuration files in ../nginx, ../postgres,
+# ../prometheus, ../rabbitmq and ../redis, as does ./kodama cluster.
 name: kodama
 
-# Nobody is root or can become it, and nothing can be written but what a service must write. What lives in memory lies in /tmp,
-# which is open to everybody in every image: Docker on Debian 12 and older forgets the `mode` of other folders.
+# Containers run as non-root users without privilege escalation, on a read-only file system. Temporary files go to
+# /tmp, which is world-writable in every image, because Docker on Debian 12 and older ignores the tmpfs `mode`.
 x-confined: &confined
   restart: unless-stopped
   read_only: true
@@ -31,10 +29,10 @@ x-kodama: &kodama
   build: *build
   user: "10001:10001"
   tmpfs: ["/tmp:mode=1777"]
-  # Longer than gateway.drain, in which clients are sent elsewhere.
+  # Longer than gateway.drain, during which clients move to other gateways.
   stop_grace_period: 45s
   mem_limit: 768m
-  # All that servers keep: the signing keys, which they share, files, and for each API server its search index.
+  # The servers' persistent data: the shared signing keys, files, and each API server's search index.
   volumes: ["keys:/data", "servers-secrets:/secrets:ro"]
   command: [run]
   depends_on:
@@ -49,28 +47,28 @@ x-kodama: &kodama
 x-places: &places
   KODAMA_COMPOSITION: cluster
   KODAMA_FILES_DIR: /data/files
-  # The memory above is for this many threads, however many processors there are.
+  # The memory limit above assumes this many threads, regardless of the number of CPUs.
   KODAMA_JAVA_OPTS: -XX:ActiveProcessorCount=2
-  # What is not there in the small profile is looked for in vain, and the next one is taken.
+  # Hosts that are absent in the small profile are skipped.
   KODAMA_DB_URL: jdbc:postgresql://postgres-1,postgres-2/kodama?targetServerType=primary&hostRecheckSeconds=1
   KODAMA_DB_READ_URL: jdbc:postgresql://postgres-1,postgres-2/kodama?targetServerType=secondary&hostRecheckSeconds=1
   KODAMA_REDIS_URL: redis-sentinel://sentinel-1:26379,sentinel-2:26379,sentinel-3:26379#kodama
   KODAMA_RABBIT_URLS: amqp://rabbitmq-1:5672,amqp://rabbitmq-2:5672,amqp://rabbitmq-3:5672
 
-# Servers sign in everywhere as `kodama`, who may do no more than they need.
+# Servers authenticate to every service as the least-privileged user `kodama`.
 x-settings: &settings
   <<: *places
   KODAMA_DB_PASSWORD_FILE: /secrets/db-password
   KODAMA_REDIS_PASSWORD_FILE: /secrets/redis-password
   KODAMA_RABBIT_PASSWORD_FILE: /secrets/rabbitmq-password
-  # New files go there; the folder above has those of installations that had no store yet.
+  # New files go to S3. The directory above holds the files of installations that predate it.
   KODAMA_FILES_S3_ENDPOINT: http://s3:8080
   KODAMA_FILES_S3_BUCKET: kodama-files
   KODAMA_FILES_S3_ACCESS_KEY_FILE: /secrets/s3-access-key
   KODAMA_FILES_S3_SECRET_KEY_FILE: /secrets/s3-secret-key
-  # Where the messages lie, if it is said in .env; otherwise in PostgreSQL.
+  # Messages are stored in Cassandra if .env sets this, otherwise in PostgreSQL.
   KODAMA_CASSANDRA_NODES: ${KODAMA_CASSANDRA_NODES:-}
-  # Nginx: nobody else reaches the servers.
+  # Only Nginx can reach the servers.
   KODAMA_HTTP_TRUSTED_PROXIES: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
 
 x-postgres: &postgres
@@ -80,7 +78,7 @@ x-postgres: &postgres
   tmpfs: ["/tmp:mode=1777", "/var/run/postgresql:mode=1777"]
   mem_limit: 1g
   shm_size: 256m
-  # Fast: open transactions are rolled back.
+  # Fast shutdown: open transactions are rolled back.
   stop_signal: SIGINT
   stop_grace_period: 60s
   healthcheck: {test: [CMD, pg_isready, -q, -h, 127.0.0.1], interval: 5s, timeout: 3s, retries: 5, start_period: 60s}
@@ -96,7 +94,8 @@ x-rabbitmq: &rabbitmq
   environment: {RABBITMQ_CONFIG_FILE: /secrets/user}
   depends_on: &secrets
     secrets: {condition: service_completed_successfully}
-  # It listens once it has started. (RabbitMQ's own checks start an Erlang each time, and take seconds of a processor.)
+  # The port opens when startup is complete. RabbitMQ's own health checks start an Erlang VM each time, which takes
+  # seconds of CPU.
   healthcheck:
     test: [CMD, bash, -c, "exec 3<>/dev/tcp/127.0.0.1/5672"]
     interval: 5s
@@ -108,7 +107,7 @@ x-redis: &redis
   <<: *confined
   image: redis:8.10.2
   user: redis
-  # What it writes goes to /tmp; over /data lies a folder in memory only so that it does not become a volume.
+  # Redis writes to /tmp. The tmpfs on /data only prevents an anonymous volume.
   working_dir: /tmp
   tmpfs: ["/tmp:mode=1777", /data]
   mem_limit: 512m
@@ -122,7 +121,7 @@ x-redis: &redis
     KODAMA_REDIS_ADMIN_PASSWORD_FILE: /secrets/admin-password
   healthcheck: {test: [CMD, redis-cli, ping], interval: 5s, timeout: 3s, retries: 5}
 
-# Three of them agree on which Redis is used.
+# Three Sentinels elect the primary Redis.
 x-sentinel: &sentinel
   <<: *redis
   mem_limit: 64m
@@ -134,7 +133,7 @@ x-sentinel: &sentinel
 
 services:
 
-  # Makes each password once. Whoever needs one finds it in a volume that holds his own and no other.
+  # Generates each password once. Each service mounts a volume that holds only the passwords it needs.
   secrets:
     <<: *confined
     profiles: [full, small]
@@ -155,7 +154,7 @@ services:
       - redis-secrets:/secrets/redis
       - s3-secrets:/secrets/s3
       - servers-secrets:/secrets/servers
-      # Belongs to whoever may write where it is first seen.
+      # The volume takes its owner from the first container that mounts it.
       - files:/data
 
   postgres-1:
@@ -176,7 +175,8 @@ services:
       - ../postgres/roles.sql:/docker-entrypoint-initdb.d/10-roles.sql:ro
       - ./roles.sh:/docker-entrypoint-initdb.d/20-roles.sh:ro
 
-  # Follows the first one, answers for history, and can take its place: see "Losing any part" in docs/operations.md.
+  # A streaming standby that serves history reads and can be promoted. See the high availability section of
+  # docs/operations.md.
   postgres-2:
     <<: *postgres
     profiles: [full]
@@ -229,8 +229,8 @@ services:
       - *rabbitmq-nodes
       - *rabbitmq-start
 
-  # Alone: told of others, it would look for them for a minute before it starts. What it keeps is its own, as a node that was
-  # alone before does not join the others, who then make a cluster without it.
+  # A standalone node, because with peers configured it would search for them for a minute. It has a separate volume,
+  # because a node that ran alone does not join the others, which would then form a cluster without it.
   rabbitmq:
     <<: *rabbitmq
     profiles: [small]
@@ -271,22 +271,23 @@ services:
   sentinel-2: {<<: *sentinel, profiles: [full]}
   sentinel-3: {<<: *sentinel, profiles: [full]}
 
-  # Keeps the messages, where .env says so. One node, which bears no loss: three belong on machines of their own. ScyllaDB does as well.
+  # Stores messages if enabled in .env. A single node has no redundancy; run three on separate machines in production.
+  # ScyllaDB also works.
   cassandra:
     <<: *confined
     profiles: [cassandra]
     image: cassandra:5.0.9
     user: cassandra
-    # It unpacks native libraries there, and does not start without them.
+    # Cassandra extracts native libraries here and needs to execute them.
     tmpfs: ["/tmp:mode=1777,exec"]
     mem_limit: 3g
     stop_grace_period: 60s
-    # Without the image's own start, which writes into its configuration.
+    # Bypasses the image's entrypoint, which modifies the configuration files.
     entrypoint: [cassandra, -f]
     environment:
       CASSANDRA_LOG_DIR: /tmp
       MAX_HEAP_SIZE: 1G
-      # Otherwise it takes a quarter of the machine's memory, whatever the container may have.
+      # The default is a quarter of the host's memory, regardless of the container limit.
       MAX_DIRECT_MEMORY_SIZE: 512M
       JVM_EXTRA_OPTS: -Dcassandra.config=file:///etc/kodama/cassandra.yaml -Dcassandra.storagedir=/var/lib/cassandra
     volumes:
@@ -299,7 +300,7 @@ services:
       retries: 5
       start_period: 180s
 
-  # What people send as files. Any other store that speaks S3 does as well: see "Files" in docs/operations.md.
+  # Stores uploaded files. Any S3-compatible store works: see "Files" in docs/operations.md.
   s3:
     <<: *confined
     profiles: [full, small]
@@ -317,7 +318,8 @@ services:
       retries: 5
       start_period: 60s
 
-  # Brings the schema up to date before servers of a new version come: the only one who knows its owner's password.
+  # Migrates the schema before the servers of a new version start. It is the only client with the schema owner's
+  # password.
   migrate:
     <<: *kodama
     profiles: [full, small]
@@ -365,7 +367,7 @@ services:
     profiles: [full]
     environment: {<<: *settings, KODAMA_ROLES: worker, KODAMA_SERVER_NAME: worker-2}
 
-  # Notifies people who are not connected.
+  # Sends push notifications to users who are offline.
   push:
     <<: *kodama
     profiles: [full, small]
@@ -421,7 +423,7 @@ services:
       timeout: 3s
       retries: 3
 
-  # What PostgreSQL and Redis say of themselves, for Prometheus.
+  # Prometheus exporters for PostgreSQL and Redis.
   postgres-exporter:
     <<: *confined
     profiles: [full, small]
@@ -477,7 +479,7 @@ services:
       retries: 3
 
 networks:
-  # Where the parts speak with each other; nothing in it can be reached from outside, nor reaches out.
+  # The network between the services, with no inbound or outbound access.
   inner:
     internal: true
   outside: {}

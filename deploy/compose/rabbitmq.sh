@@ -1,5 +1,5 @@
 #!/bin/sh
-# The nodes of a cluster know each other by a cookie, which Erlang takes from a file that nobody else can read.
+# Cluster nodes authenticate with an Erlang cookie, whose file must be readable only by its owner.
 set -eu
 install -m 400 /secrets/cookie "$HOME/.erlang.cookie"
 exec docker-entrypoint.sh rabbitmq-server

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Run once by PostgreSQL's image, after roles.sql of ../postgres: whom standbys and Prometheus sign in as.
+# Creates the replication and monitoring roles. The PostgreSQL image runs this once, after ../postgres/roles.sql.
 set -euo pipefail
 
 psql --no-psqlrc --quiet --set=ON_ERROR_STOP=1 --username=postgres --dbname=kodama <<'SQL'

@@ -1,15 +1,15 @@
 #!/bin/sh
-# Makes the passwords of a new installation; those that exist stay. Each folder is a volume that only those see who need it,
-# which is why the files in it can be read by whichever user they run as.
+# Generates the passwords of a new installation and keeps existing ones. Each directory is a volume that is mounted
+# only by the services that need it, so its files can be world-readable.
 set -eu
 cd "${1:-/secrets}"
 
-password() { # password FILE: made when it is not there
+password() { # password FILE: prints the password, generating it if needed
   [ -s "$1" ] || head -c 24 /dev/urandom | base64 | tr '+/' '-_' | tr -d '\n' >"$1"
   cat "$1"
 }
 
-give() { # give PASSWORD FILE: to somebody else who needs it
+give() { # give PASSWORD FILE: copies a password for another service
   password "$1" >"$2"
 }
 

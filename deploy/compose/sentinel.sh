@@ -1,5 +1,5 @@
 #!/bin/sh
-# A Sentinel keeps what it learns in its configuration file, so that is a copy.
+# Sentinel writes its state to its configuration file, so the file must be writable.
 set -eu
 cat >/tmp/sentinel.conf <<CONF
 port 26379

@@ -1,4 +1,4 @@
-# How many sockets a gateway and Nginx may open: as many as Docker lets every container, or KODAMA_SOCKETS if that is set.
+# The open file limit of the gateways and Nginx: KODAMA_SOCKETS if set, otherwise Docker's default.
 services:
   sockets: {}
   chosen-sockets:

@@ -1,5 +1,5 @@
 #!/bin/sh
-# A PostgreSQL that begins as a copy of postgres-1 and follows it from then on.
+# Starts a streaming standby from a base backup of postgres-1.
 set -eu
 
 if [ ! -s "$PGDATA/PG_VERSION" ]; then

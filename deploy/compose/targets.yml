@@ -1,4 +1,4 @@
-# What Prometheus reads. What is not there in the small profile is no alarm.
+# Prometheus scrape targets. Targets that are absent in the small profile raise no alert.
 - labels: {job: gateway}
   targets: ["gateway-1:8080", "gateway-2:8080"]
 - labels: {job: api}

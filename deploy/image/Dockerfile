@@ -1,5 +1,4 @@
-# One image for every role, and for a whole chat in one container. From the root of the repository:
-#
+# One image for every role and for a single-container installation. From the repository root:
 #   docker build -f deploy/image/Dockerfile -t kodama .
 #   docker run -p 8080:8080 -v kodama:/data kodama
 
@@ -19,7 +18,7 @@ WORKDIR /src
 COPY . ./
 COPY --from=web /src/web/app/dist web/app/dist
 RUN --mount=type=cache,target=/root/.m2 mvn -B -q -Dquick -pl cassandra -am package
-# The server is started once on the way, and its PostgreSQL refuses to be root.
+# The build starts the server once, and its embedded PostgreSQL does not run as root.
 RUN install -d -o nobody /opt/kodama
 USER nobody
 RUN deploy/image/assemble /opt/kodama && cp -r server/target/cassandra /opt/kodama/
@@ -32,7 +31,7 @@ RUN /system /image \
 
 FROM scratch
 COPY --from=system /image /
-# What changes rarely first: a new version of the server brings only its jar and the archive of its classes.
+# Layers that rarely change come first, so a new server version adds only its jar and class archive.
 COPY --from=server /opt/kodama/java /opt/kodama/java
 COPY --from=server /opt/kodama/lib /opt/kodama/lib
 COPY --from=server /opt/kodama/cassandra /opt/kodama/cassandra
@@ -44,6 +43,6 @@ WORKDIR /data
 EXPOSE 8080
 HEALTHCHECK --interval=10s --timeout=6s --start-period=180s \
   CMD ["wget", "-q", "-T", "5", "-O", "/dev/null", "http://127.0.0.1:8080/health/ready"]
-# Processes of PostgreSQL outlive their parent when that crashes, and somebody has to collect them.
+# PostgreSQL processes outlive a crashed parent, so tini must reap them.
 ENTRYPOINT ["tini", "-s", "--", "kodama"]
 CMD ["run"]

@@ -68,7 +68,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <!-- S3Proxy, a process of its own, with what it loads and no more: its other libraries are for other stores -->
+          <!-- S3Proxy runs as a separate process. Copy only the libraries that it loads; the others are for other storage backends. -->
           <execution>
             <id>s3proxy</id>
             <phase>process-resources</phase>

@@ -1,12 +1,10 @@
--- Two roles for a cluster's database, so that a server that is taken over can neither drop a table nor read a file:
---
---   kodama_owner  owns the schema; only `kodama migrate` and `kodama move` use it
---   kodama        the servers' own: rows, and nothing else
---
--- Run by psql 14 or newer as a superuser, or as a role that may make roles, in the database that Kodama shall have; the
--- official image of PostgreSQL does so with every file in /docker-entrypoint-initdb.d. May be run again, to change the
--- passwords. Their files are named by KODAMA_DB_OWNER_PASSWORD_FILE and KODAMA_DB_PASSWORD_FILE. Other names: -v owner=…
--- -v servers=…
+-- Creates two roles, so that a compromised server can neither drop a table nor read a file:
+--   kodama_owner    owns the schema; used only by `kodama migrate` and `kodama move`
+--   kodama          used by the servers; may only read and change rows
+-- Run with psql 14 or newer in Kodama's database, as a superuser or a role with CREATEROLE. The official PostgreSQL
+-- image does so for every file in /docker-entrypoint-initdb.d. Run it again to change the passwords, which are read
+-- from the files named by KODAMA_DB_OWNER_PASSWORD_FILE and KODAMA_DB_PASSWORD_FILE.
+-- For other role names: -v owner=… -v servers=…
 \set ON_ERROR_STOP on
 \if :{?owner}
 \else
@@ -27,7 +25,7 @@ SELECT 'KODAMA_DB_OWNER_PASSWORD_FILE and KODAMA_DB_PASSWORD_FILE must name file
 SELECT current_database() AS database, rolsuper AS super FROM pg_roles WHERE rolname = current_user \gset
 
 \if :super
--- The passwords stand in statements below.
+-- Disable statement logging, because the statements below contain passwords.
 SET log_statement = 'none';
 SET log_min_duration_statement = -1;
 SET log_min_error_statement = 'panic';
@@ -41,7 +39,7 @@ ALTER ROLE :"servers" LOGIN NOCREATEDB NOCREATEROLE PASSWORD :'password';
 
 \if :super
 \else
--- Whoever is no superuser can give away only what belongs to a role it is in.
+-- A non-superuser can grant privileges only for a role of which it is a member.
 GRANT :"owner" TO CURRENT_USER;
 \endif
 
@@ -53,6 +51,6 @@ GRANT USAGE ON SCHEMA public TO :"servers";
 ALTER DEFAULT PRIVILEGES FOR ROLE :"owner" IN SCHEMA public
   GRANT SELECT, INSERT, UPDATE, DELETE ON TABLES TO :"servers";
 ALTER DEFAULT PRIVILEGES FOR ROLE :"owner" IN SCHEMA public GRANT USAGE ON SEQUENCES TO :"servers";
--- What the owner has made before.
+-- Objects that the owner has already created.
 GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA public TO :"servers";
 GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO :"servers";

@@ -1,4 +1,5 @@
-# promtool test rules alerts-test.yml: each alarm sounds when it should, and keeps quiet on an ordinary day.
+# Run with: promtool test rules alerts-test.yml
+# Verifies that each alert fires when it should, and that none fires in normal operation.
 rule_files: [alerts.yml]
 evaluation_interval: 15s
 
@@ -22,7 +23,7 @@ tests:
       - {series: 'kodama_commit_to_delivery_seconds_bucket{le="+Inf"}', values: '0+100x60'}
       - {series: 'kodama_standby_lag_seconds', values: '0.2x60'}
       - {series: 'up{job="gateway", instance="gateway-1"}', values: '1x60'}
-      # Never there, as in a small installation.
+      # Never up, as in a small installation.
       - {series: 'up{job="gateway", instance="gateway-2"}', values: '0x60'}
       - {series: 'redis_up{job="redis", instance="redis-1"}', values: '1x60'}
       - {series: 'redis_up{job="redis", instance="redis-2"}', values: '0x60'}

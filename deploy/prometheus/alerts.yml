@@ -1,7 +1,7 @@
-# When to wake somebody. What each means and what to do stands under its name in docs/operations.md; tests hold the two to
-# each other, and the rules to alerts-test.yml.
-#
-# severity: page, people cannot chat, or will soon not be able to; ticket, somebody should look at it today.
+# Alerting rules. Each has a runbook under its name in docs/operations.md. Tests check that the two match, and run the
+# rules against alerts-test.yml.
+# severity page: users cannot chat, or soon will not be able to.
+# severity ticket: needs attention today.
 groups:
   - name: messages
     rules:
@@ -76,7 +76,7 @@ groups:
 
   - name: parts
     rules:
-      # One that was never there is none that is lost. The exporters of PostgreSQL and Redis answer (`up`) while these do not.
+      # Ignores targets that were never up. The PostgreSQL and Redis exporters stay `up` while their service is down.
       - alert: PartIsDown
         expr: >
           up == 0 and max_over_time(up[1d]) == 1

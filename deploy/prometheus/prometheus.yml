@@ -1,5 +1,4 @@
-# What Prometheus reads and watches. Where the servers are stands in targets.yml beside it, where alarms go in
-# alertmanagers.yml, if there is one.
+# Prometheus configuration. Scrape targets are in targets.yml, and Alertmanagers in the optional alertmanagers.yml.
 global:
   scrape_interval: 5s
   evaluation_interval: 5s

@@ -1,28 +1,25 @@
 #!/bin/sh
-# Starts Redis, 7 or newer, with users that may do no more than they need. Arguments are those of redis-server.
-#
-#   kodama   the servers'; its password is in the file that KODAMA_REDIS_PASSWORD_FILE names
-#   default  whoever does not sign in: may PING, for health checks
-#
-# and each of these if its variable names a file with a password:
-#
-#   replica  KODAMA_REDIS_REPLICA_PASSWORD_FILE: the one by which Redis follows another, and the Sentinels'
-#   monitor  KODAMA_REDIS_MONITOR_PASSWORD_FILE: may ask Redis how it is, for Prometheus
-#   admin    KODAMA_REDIS_ADMIN_PASSWORD_FILE: the operator's, who may do everything
-#
-# Passwords reach Redis over a pipe, as hashes but for the one it signs in with itself: neither a command line nor a file of
-# its own shows them. Under Sentinels keep the configuration file read-only, or give each start a new copy: they have Redis
-# write its users into it, and it would refuse to know them twice.
+# Starts Redis 7 or newer with least-privilege users. Arguments are passed to redis-server.
+#   kodama     the servers; the password is in the file named by KODAMA_REDIS_PASSWORD_FILE
+#   default    unauthenticated clients; may only PING, for health checks
+# Each of these users is created if its variable names a password file:
+#   replica    KODAMA_REDIS_REPLICA_PASSWORD_FILE: for replication and the Sentinels
+#   monitor    KODAMA_REDIS_MONITOR_PASSWORD_FILE: reads statistics, for Prometheus
+#   admin      KODAMA_REDIS_ADMIN_PASSWORD_FILE: for operators, with all permissions
+# Passwords are piped to Redis, hashed except for the one that it uses for replication, so they appear on no command
+# line and in no Redis file.
+# With Sentinels, keep the configuration file read-only or use a fresh copy on each start. Sentinels make Redis write
+# its users to that file, and Redis rejects duplicate users.
 set -eu
 
-# All that the server's scripts and adapters use, kept so by RedisRightsTest.
+# All commands that the server's scripts and adapters use. A test verifies this list.
 commands='ping eval evalsha publish subscribe pubsub|numsub time
   get set expire pexpire
   hget hset hdel hgetall hvals
   sadd srem smembers spop
   zadd zrem zscore zmscore zcard zrange zrangebyscore zremrangebyscore zpopmin'
 
-# What Redis and its Sentinels ask of each other, by Redis' documentation of access control lists.
+# The commands that replication and the Sentinels need, per the Redis ACL documentation.
 following='ping psync replconf info role publish subscribe
   multi exec slaveof config|rewrite client|setname client|kill script|kill'
 
@@ -37,7 +34,7 @@ sha256() { # macOS has only shasum
   if command -v sha256sum >/dev/null; then sha256sum; else shasum -a 256; fi
 }
 
-user() { # user NAME FILE RULES: a line of Redis' configuration
+user() { # user NAME FILE RULES: prints a user line of the Redis configuration
   secret=$(password "$2")
   echo "user $1 reset on #$(printf %s "$secret" | sha256 | cut -d ' ' -f 1)" "$3"
 }
@@ -46,10 +43,10 @@ granted() {
   for command in "$@"; do printf '+%s ' "$command"; done
 }
 
-# shellcheck disable=SC2086  # commands are a list of words
+# shellcheck disable=SC2086  # word splitting is intended
 users=$(
   echo 'user default reset on nopass +ping'
-  # Redis would turn away whoever comes from another machine, as the default user has no password.
+  # Protected mode would reject remote clients, because the default user has no password.
   echo 'protected-mode no'
   user kodama "${KODAMA_REDIS_PASSWORD_FILE:-}" "~kodama:* &kodama:* $(granted $commands)"
   if [ -n "${KODAMA_REDIS_REPLICA_PASSWORD_FILE:-}" ]; then

@@ -1,4 +1,5 @@
-// An application that has a chat in its pages: KODAMA_KEY=kdm_… node backend.mjs, then http://localhost:3100
+// An application that embeds Kodama in its pages.
+// Run KODAMA_KEY=kdm_… node backend.mjs, then open http://localhost:3100
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 
@@ -10,10 +11,10 @@ async function admin(what, body) {
   return (await answer.json())[what];
 }
 
-// Each start does this again: who and what has its external_id is there already.
+// Safe to repeat on each start: users and rooms with a known external_id are reused.
 const people = await admin("users", {
   users: [{ username: "seller", external_id: "1" }, { username: "customer", external_id: "2" }],
-  reject_existing: true, // never return another person's account that has the same username
+  reject_existing: true, // never return another user's account that has the same username
 });
 const [room] = await admin("rooms", {
   rooms: [{ room_type: "group", name: "Order 4711", external_id: "4711", member_ids: people.map((one) => one.user_id) }],
@@ -22,7 +23,7 @@ const [room] = await admin("rooms", {
 const pages = { "/seller": "widget.html", "/customer": "page.html" };
 
 createServer(async (request, response) => {
-  // Here your application asks its own session who this is.
+  // A real application would identify the user from its own session here.
   const person = people.find((one) => request.url.startsWith(`/${one.username}`));
   if (request.url.endsWith("/chat-token")) {
     const [token] = await admin("tokens", { user_ids: [person.user_id] });

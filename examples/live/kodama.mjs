@@ -1,4 +1,5 @@
-// What the examples begin with: a Kodama to talk to, and a page that everybody opens as somebody new.
+// Shared setup for the examples: a Kodama server, and a page that signs in each visitor as a new
+// user.
 import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -9,7 +10,7 @@ import { setTimeout as pause } from "node:timers/promises";
 
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css" };
 
-/** Your own server (KODAMA_URL, KODAMA_KEY), or one that lives as long as the example. */
+/** Uses your server (KODAMA_URL, KODAMA_KEY), or starts a temporary one for the example. */
 async function server() {
   if (process.env.KODAMA_URL) {
     return { url: process.env.KODAMA_URL, key: process.env.KODAMA_KEY };
@@ -30,7 +31,7 @@ async function server() {
 
 const running = new Set();
 
-/** Runs another program, which ends with this one, and this one with it. */
+/** Runs a child process. When either process exits, the other stops too. */
 export function run(command, flags, options, after = () => {}) {
   const child = spawn(command, flags, { stdio: ["ignore", "inherit", "inherit"], ...options, detached: true });
   running.add(child);
@@ -42,7 +43,7 @@ export function run(command, flags, options, after = () => {}) {
 }
 
 function end() {
-  // With all that it has started itself.
+  // Signal the whole process group.
   for (const child of running) process.kill(-child.pid, "SIGTERM");
   if (running.size === 0) process.exit();
 }
@@ -58,7 +59,7 @@ export function freePort() {
   });
 }
 
-/** A Kodama, and calls to it in the name of the application. */
+/** Returns a Kodama server and helpers that call it with the application's API key. */
 export async function kodama() {
   const { url, key } = await server();
   const call = async (method, path, body, as) => {
@@ -73,7 +74,7 @@ export async function kodama() {
     const user = { username: name, display_name: name, external_id: `example ${name}` };
     return (await call("POST", "/admin/users", { users: [user], reject_existing: true })).users[0].user_id;
   };
-  /** The same one at each start, as its name is its `external_id`. */
+  /** Returns the same room on each start, because its name is also its `external_id`. */
   const room = async (name, owner, type = "group") => {
     const wanted = { room_type: type, name, external_id: `example ${name}`, member_ids: [owner] };
     return (await call("POST", "/admin/rooms", { rooms: [wanted] })).rooms[0].room_id;
@@ -82,8 +83,8 @@ export async function kodama() {
 }
 
 /**
- * Serves a folder at http://localhost:PORT. `/me` makes whoever opens the page a member of the room, and gives
- * them a name and a token: your application asks its own session here who that is.
+ * Serves a directory at http://localhost:PORT. `/me` creates a guest user, adds it to the room and
+ * returns its name and token. A real application would identify the user from its own session here.
  */
 export function serve(folder, { url, call, person }, { room, owner }) {
   let guests = 0;

@@ -1,6 +1,8 @@
 #!/usr/bin/env node
-// Writes an alert with a button into a room, and says there who takes care of it as soon as somebody presses it. It needs Node and
-// nothing else. Add an incoming webhook whose buttons call http://ADDRESS-OF-THIS-MACHINE:8099/, and give what that tells:
+// Posts an alert with a button to a room, and reports the user who presses it as handling the
+// alert. Requires only Node.
+// Create an incoming webhook whose buttons call http://ADDRESS-OF-THIS-MACHINE:8099/, then pass its
+// URL and secret:
 //   node alert.mjs https://chat.example/api/v1/webhooks/… whsec_… 'Disk full on db1'
 import { createHmac, timingSafeEqual } from "node:crypto";
 import { createServer } from "node:http";
@@ -11,7 +13,7 @@ if (!alert) {
   process.exit(2);
 }
 
-/** Whether the chat server called, a moment ago, and nobody else: https://www.standardwebhooks.com */
+/** Verifies the request's signature and timestamp: https://www.standardwebhooks.com */
 function isSigned(headers, body) {
   const { "webhook-id": id, "webhook-timestamp": time, "webhook-signature": signature = "" } = headers;
   const key = Buffer.from(secret.replace("whsec_", ""), "base64");

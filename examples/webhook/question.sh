@@ -1,11 +1,11 @@
 #!/bin/sh
-# Asks a room the same question each working day. In a crontab:
-#   0 9 * * 1-5  /path/to/question.sh https://chat.example/api/v1/webhooks/… 'What are you working on today?'
+# Posts the same question to a room every working day. In a crontab:
+#   0 9 * * 1-5 /path/to/question.sh https://chat.example/api/v1/webhooks/… 'What are you working on today?'
 set -eu
 webhook=$1
 question=$2
 
-# The text is sent as it is: whatever stands in it becomes no JSON of its own.
+# Escape the text so that it is sent literally and cannot inject JSON.
 curl --fail --silent --show-error --retry 5 --data-urlencode "payload=$(
   printf '%s' "$question" | awk '
     BEGIN { ORS = ""; print "{\"username\":\"Daily question\",\"icon_emoji\":\":sunny:\",\"text\":\"" }

@@ -1,13 +1,15 @@
-# Stand-ins for the images that the Dockerfile and compose.yaml name, made of Debian's packages, for a machine that reaches
-# no registry of containers. Each has the users, paths, volumes and programs by which the real one is used here.
+# Substitutes for the images named in the Dockerfile and compose.yaml, built from Debian packages, for machines without
+# access to a container registry. Each has the users, paths, volumes and programs that this project uses from the real
+# image.
 FROM debian AS base
 ENV DEBIAN_FRONTEND=noninteractive
 RUN apt-get -q update
-# Whom the machine trusts beside the usual, such as a company's proxy.
+# Additional CAs that the host trusts, such as that of a corporate proxy.
 COPY --from=machine trusted /usr/local/share/ca-certificates/
 RUN update-ca-certificates
 
-# npm, Maven and the JDK are the machine's own: Debian's bring hundreds of packages with them, and libraries that the image has not.
+# npm, Maven and the JDK come from the host. Debian's would add hundreds of packages, and libraries that the real image
+# lacks.
 FROM base AS node
 ENV NODE_EXTRA_CA_CERTS=/etc/ssl/certs/ca-certificates.crt
 RUN apt-get -qy install --no-install-recommends nodejs
@@ -77,7 +79,7 @@ ENTRYPOINT ["prometheus-postgres-exporter"]
 FROM watching AS redis_exporter
 ENTRYPOINT ["prometheus-redis-exporter"]
 
-# From Maven Central, as ../../local has it.
+# From Maven Central, as in ../../local.
 FROM maven AS s3proxy
 COPY --from=machine s3proxy /opt/s3proxy/lib/
 RUN cd /opt/s3proxy \
@@ -86,7 +88,7 @@ RUN cd /opt/s3proxy \
   && ln -s $JAVA_HOME/bin/java /usr/bin/java
 VOLUME /data
 
-# From Maven Central too, on the machine's Java 17.
+# Also from Maven Central, on the host's Java 17.
 FROM base AS cassandra
 RUN groupadd -r -g 999 cassandra && useradd -r -g cassandra -u 999 cassandra \
   && install -d -o cassandra -g cassandra -m 1777 /var/lib/cassandra
@@ -95,7 +97,7 @@ COPY --from=machine cassandra /opt/cassandra/
 COPY --chmod=755 cassandra /usr/bin/cassandra
 VOLUME /var/lib/cassandra
 
-# Debian has no Grafana: this one only answers that it lives.
+# Debian has no Grafana package. This substitute only serves the health check.
 FROM base AS grafana
 RUN apt-get -qy install --no-install-recommends busybox curl \
   && install -d -o 472 /var/lib/grafana \

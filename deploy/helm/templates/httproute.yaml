@@ -14,7 +14,7 @@ spec:
   hostnames: [{{ required "httpRoute.host: under which name people come" .host | quote }}]
   rules:
     - matches: [{path: {type: Exact, value: /ws}}]
-      # Sockets live for hours, and some gateways cut a request after seconds.
+      # WebSockets stay open for hours, and some gateways time out a request after seconds.
       timeouts: {request: 0s}
       backendRefs: [{name: {{ $name }}-gateway, port: 80}]
     - matches: [{path: {type: PathPrefix, value: /}}]

@@ -1,6 +1,6 @@
 {{- if .Values.networkPolicy.enabled }}
 {{- $name := include "kodama.name" . }}
-# Servers never speak with each other: they meet in the services, and reach nothing else.
+# Servers never connect to each other. They communicate through the services and can reach nothing else.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -36,7 +36,7 @@ spec:
 {{- $place := urlParse (.endpoint | default "https://s3.amazonaws.com") }}
 {{- $port := splitList ":" $place.host | rest | first | default (eq $place.scheme "http" | ternary 80 443) }}
 ---
-# Files go to their store and come from there.
+# Allows access to the file store.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -66,7 +66,7 @@ spec:
 {{- end }}
 {{- end }}
 ---
-# The services of browsers and phones that notifications go through are on the internet.
+# Browser and mobile push services are on the internet.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,6 +1,6 @@
 {{- if .Values.serviceMonitor.enabled }}
 {{- $name := printf "%s-metrics" (include "kodama.name" .) }}
-# All servers, those too that nobody sends requests to.
+# Selects all servers, including those that receive no requests.
 apiVersion: v1
 kind: Service
 metadata:
@@ -34,7 +34,7 @@ spec:
       path: /metrics
       interval: 15s
       relabelings:
-        # The alarms in deploy/prometheus know a part by its role.
+        # The alerts in deploy/prometheus identify a component by its role.
         - sourceLabels: [__meta_kubernetes_pod_label_app_kubernetes_io_component]
           targetLabel: job
         - sourceLabels: [__meta_kubernetes_pod_name]

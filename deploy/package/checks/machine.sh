@@ -4,8 +4,8 @@
 
 work=$(mktemp -d /var/tmp/kodama-package.XXXXXX)
 root=$work/root
-supervisor= # the process that the machine ends with
-init=       # the machine's systemd, as the host numbers it
+supervisor= # the machine stops when this process exits
+init=       # the host PID of the machine's systemd
 cgroups=()
 
 create_machine() {
@@ -54,7 +54,7 @@ is_booted() {
 }
 
 reboot_machine() {
-  inside systemctl poweroff || true # may be ended before it returns
+  inside systemctl poweroff || true # may be killed before it returns
   await "the machine to power off" is_empty
   end_machine
   boot
@@ -86,16 +86,16 @@ remove_machine() {
   rm -rf --one-file-system "$work"
 }
 
-inside() { # inside COMMAND…: as the machine's root
+inside() { # inside COMMAND…: runs as root in the machine
   nsenter --target "$init" --mount --uts --ipc --net --pid --root --wd \
     env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin DEBIAN_FRONTEND=noninteractive "$@" </dev/null
 }
 
-beside() { # beside COMMAND…: a program of the host that reaches the machine's ports
+beside() { # beside COMMAND…: runs a host program in the machine's network namespace
   nsenter --target "$init" --net "$@"
 }
 
-await() { # await WHAT COMMAND…: until it succeeds; the limit only ends a check that hangs
+await() { # await WHAT COMMAND…: retries until it succeeds; the timeout only ends a check that hangs
   local deadline=$((SECONDS + 300))
   until "${@:2}"; do
     [ "$SECONDS" -lt "$deadline" ] || fail "waited five minutes for $1"

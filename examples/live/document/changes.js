@@ -1,25 +1,25 @@
 import * as Y from "yjs";
 
-/** A change of the document, or a part of a long one: `2/3 BASE64`. */
+/** A document update, or one chunk of a large one: `2/3 BASE64`. */
 const CHANGE = "yjs.change";
-/** Where to begin to read: what is behind this `seq` holds the whole document. */
+/** Marks a snapshot: the messages after this `seq` contain the whole document. */
 const START = "yjs.start";
 
-/** Of other types than text a message takes 32 KiB. */
+/** Messages of types other than text can hold 32 KiB. */
 const PART = 30_000;
-/** After so many messages they are packed together. */
+/** A snapshot is written after this many messages. */
 const MANY = 200;
 
 export const toText = (bytes) => btoa(Array.from(bytes, (one) => String.fromCharCode(one)).join(""));
 export const fromText = (text) => Uint8Array.from(atob(text), (one) => one.charCodeAt(0));
 
-/** Keeps a document the same as the room has it, from where the document stands now. */
+/** Keeps a document in sync with the room, starting from the document's current state. */
 export async function follow({ client, api, userId }, room, doc) {
-  /** Long changes of which a part is still to come, by who says them. */
+  /** Incomplete chunked updates, by sender. */
   const unfinished = new Map();
   let start = 0;
 
-  // Yjs takes changes in any order and more than once, so nothing has to be remembered of them.
+  // Yjs updates are commutative and idempotent, so no ordering or deduplication is needed.
   const take = ({ messageType, content, userId, seq }, ...docs) => {
     if (messageType === START) {
       start = Math.max(start, Number(content));
@@ -45,7 +45,7 @@ export async function follow({ client, api, userId }, room, doc) {
     }
   };
 
-  // What comes while the past is read waits for it.
+  // Buffer live messages while the history is read.
   let waiting = [];
   client.on("message", (message) => {
     if (message.roomId === room) waiting ? waiting.push(message) : heard(message);
@@ -61,7 +61,7 @@ export async function follow({ client, api, userId }, room, doc) {
     more = page.hasMore;
   }
 
-  // What was written without a network, and from now on each change of this page.
+  // Send offline edits, and then every local update.
   const own = Y.encodeStateAsUpdate(doc, Y.encodeStateVector(there));
   if (!Y.snapshotContainsUpdate(Y.snapshot(there), own)) say(own);
   doc.on("update", (change, from) => from !== room && say(change));
@@ -70,7 +70,10 @@ export async function follow({ client, api, userId }, room, doc) {
   waiting = undefined;
   late.forEach(heard);
 
-  /** Who began to read here would miss the first parts of a change. One that was given up long ago does not count. */
+  /**
+   * A snapshot here would cut off the first chunks of an update. Long-abandoned updates are
+   * ignored.
+   */
   function isInChange(here) {
     return [...unfinished.values()].some((change) => here - change.seq < MANY);
   }
@@ -79,7 +82,7 @@ export async function follow({ client, api, userId }, room, doc) {
     take(message, doc);
     const isOwn = message.userId === userId;
     if (isOwn && message.messageType === START) {
-      // Who opens the document finds it by the pin, and the old changes are read by nobody any more.
+      // Pin the snapshot marker, so that new readers start there and skip older updates.
       for (const old of await api.changes.pins(room)) await api.changes.unpin(room, old.seq);
       await api.changes.pin(room, message.seq);
     } else if (isOwn && message.seq - start > MANY && !isInChange(message.seq)) {

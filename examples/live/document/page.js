@@ -5,8 +5,9 @@ import * as Y from "yjs";
 import { follow, fromText, toText } from "./changes.js";
 
 /*
- * The document is here at once, and can be written in without a network. Each change is a message: it must not be
- * lost, and is quiet, since nobody wants to be told of it. Where somebody writes is an event: it passes.
+ * The document loads from local storage and can be edited offline. Each update is a message,
+ * because it must not be lost, and is quiet, so that it triggers no notification. Cursor positions
+ * are live events.
  */
 const doc = new Y.Doc();
 const content = doc.getText("content");
@@ -16,7 +17,10 @@ show();
 content.observe(show);
 text.oninput = write;
 
-/** Yjs wants to know what was changed: all between what is the same at both ends. Half an emoji it would spoil. */
+/**
+ * Computes the edit for Yjs from the common prefix and suffix. Compares code points, so that an
+ * emoji is not split.
+ */
 function write() {
   const before = [...content.toString()];
   const after = [...text.value];
@@ -32,7 +36,7 @@ function write() {
   });
 }
 
-/** The cursor stays where it is in the text. */
+/** Updates the text and keeps the cursor at its position in it. */
 function show() {
   const after = content.toString();
   if (text.value === after) return;
@@ -69,14 +73,14 @@ awareness.on("update", (_, origin) => {
 document.onselectionchange = () =>
   awareness.setLocalStateField("line", text.value.slice(0, text.selectionStart).split("\n").length);
 
-/** All that the page was made of before there was a service worker to keep it. */
+/** Caches the resources that were loaded before the service worker was active. */
 async function keepPage() {
   const parts = performance.getEntriesByType("resource").map(({ name }) => name);
   const kept = await caches.open("document");
   await kept.addAll(["/", ...parts.filter((name) => name.endsWith(".js"))]);
 }
 
-/** Asked again until there is a network. */
+/** Retries until the network is available. */
 async function whoAmI() {
   while (true) {
     try {

@@ -1,4 +1,4 @@
-// A document that several write at once, with Yjs: npm start --prefix examples/live/document
+// A collaborative document with Yjs. Run: npm start --prefix examples/live/document
 import { build } from "esbuild";
 import { kodama, serve } from "../kodama.mjs";
 
@@ -12,7 +12,7 @@ await build({
   entryPoints: [new URL("page.js", folder).pathname],
   bundle: true,
   format: "esm",
-  external: ["KODAMA/*"], // the server has its client ready for pages
+  external: ["KODAMA/*"], // the server provides the browser client
   outfile: new URL("page.js", built).pathname,
 });
 serve(folder, chat, { room, owner });

@@ -1,4 +1,4 @@
-// The page opens without a network too: what came last is kept, and asked for anew when there is one.
+// Network-first cache, so that the page also opens offline.
 self.onfetch = (event) => {
   const { origin, pathname } = new URL(event.request.url);
   if (origin !== location.origin && !pathname.startsWith("/embed/")) return;

@@ -10,8 +10,8 @@ serve(new URL("./", import.meta.url), chat, { room, owner });
 
 const prices = new Map(Array.from({ length: 500 }, (_, i) => [`s${String(i).padStart(3, "0")}`, 50 + Math.random() * 100]));
 
-// Five times a second a hundred prices change. Each is a value that the room keeps: whoever reads slowly gets the
-// newest of each symbol and not all that it has been, and who opens the page has the whole board at once.
+// About a hundred prices change five times per second. Each is a retained value, so a slow reader
+// gets only the latest price of each symbol, and a new visitor gets the whole board immediately.
 const all = [...prices.keys()];
 for (let changed = all; ; changed = all.filter(() => Math.random() < 0.2)) {
   const events = changed.map((name) => {

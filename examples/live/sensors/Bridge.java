@@ -15,8 +15,8 @@ import org.eclipse.paho.client.mqttv3.MqttMessage;
 import org.eclipse.paho.client.mqttv3.persist.MemoryPersistence;
 
 /**
- * From MQTT to a room: every measurement is an event, the newest of each sensor is kept, and an alarm is
- * a message, since it must not be lost.
+ * Bridges MQTT to a room. Each measurement is a live event that is retained per sensor. An alarm is
+ * a message, because it must not be lost.
  */
 public final class Bridge {
 
@@ -25,7 +25,7 @@ public final class Bridge {
   private final HttpClient http = HttpClient.newHttpClient();
   private final Map<String, String> env = System.getenv();
 
-  /** Sensors that are too hot, each with one alarm until it has cooled down. */
+  /** Whether each sensor is too hot. A sensor raises only one alarm until it has cooled down. */
   private final Map<String, Boolean> hot = new ConcurrentHashMap<>();
 
   public static void main(String[] args) throws Exception {
@@ -45,7 +45,7 @@ public final class Bridge {
         client.connect();
         return client;
       } catch (MqttException e) {
-        Thread.sleep(200); // it is still starting
+        Thread.sleep(200); // the broker is still starting
       }
     }
   }
@@ -88,7 +88,7 @@ public final class Bridge {
     }
   }
 
-  /** Three boilers that heat up and cool down, twice a second. */
+  /** Simulates three boilers that heat up and cool down, publishing twice per second. */
   private static void playSensors(MqttClient mqtt) throws MqttException, InterruptedException {
     for (int tick = 0; ; tick++) {
       for (int boiler = 1; boiler <= 3; boiler++) {

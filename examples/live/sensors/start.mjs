@@ -1,5 +1,5 @@
-// Sensors that speak MQTT, a chart of what they say, and a message when one is too hot:
-//   node examples/live/sensors/start.mjs      needs Mosquitto, Maven and a JDK
+// MQTT sensors with a live chart, and a message when one is too hot.
+//   node examples/live/sensors/start.mjs    requires Mosquitto, Maven and a JDK
 import { existsSync } from "node:fs";
 import { freePort, kodama, run, serve } from "../kodama.mjs";
 
@@ -12,7 +12,7 @@ const port = await freePort();
 const mosquitto = existsSync("/usr/sbin/mosquitto") ? "/usr/sbin/mosquitto" : "mosquitto";
 run(mosquitto, ["-p", `${port}`], { stdio: "ignore" });
 
-// The bridge is what you would copy; it also plays three sensors, so that there is something to see.
+// The bridge is the part to copy. It also simulates three sensors for the demo.
 const pom = new URL("pom.xml", import.meta.url).pathname;
 const env = { ...process.env, MQTT: `tcp://127.0.0.1:${port}`, KODAMA_URL: chat.url, KODAMA_KEY: chat.key, ROOM: room, OWNER: owner };
 run("mvn", ["-q", "-f", pom, "compile", "exec:java"], { env });

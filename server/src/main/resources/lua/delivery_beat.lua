@@ -1,7 +1,7 @@
--- Takes or renews the lease of a gateway.
+-- Acquires or renews the lease of a gateway.
 -- KEYS: 1 gateways
--- ARGV: 1 address, 2 length of the lease in milliseconds, 3 channel of the gateway
--- Answers {1 if the lease stood or 0 if it was taken anew, how many listen on the channel}.
+-- ARGV: 1 address, 2 lease duration in milliseconds, 3 the gateway's channel
+-- Returns {1 if the lease was still valid or 0 if newly acquired, number of channel subscribers}.
 local time = redis.call('TIME')
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
 

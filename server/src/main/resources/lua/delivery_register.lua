@@ -1,8 +1,7 @@
--- Enters a gateway into rooms and takes it out of others, unless its lease is gone.
+-- Adds a gateway to some rooms and removes it from others, unless its lease has expired.
 -- KEYS: 1 gateways
--- ARGV: 1 address, 2 seconds that a room lives, 3 how many rooms to enter, then these, then the rooms
---       to leave
--- Answers {1 if done or 0 if the lease is gone}.
+-- ARGV: 1 address, 2 TTL of a room in seconds, 3 number of rooms to join, then those rooms, then the rooms to leave
+-- Returns {1 if done or 0 if the lease has expired}.
 local time = redis.call('TIME')
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
 

@@ -1,8 +1,7 @@
--- Which live gateways hold which rooms. Whoever is registered without a live lease is taken out of
--- the room.
+-- Finds the live gateways that subscribe to each room. Removes gateways without a live lease from the rooms.
 -- KEYS: 1 gateways
 -- ARGV: rooms
--- Answers for each live gateway its address and then the places among ARGV of the rooms it holds.
+-- Returns, for each live gateway, its address followed by the ARGV indexes of its rooms.
 local time = redis.call('TIME')
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
 

@@ -1,7 +1,7 @@
--- Says how many watch a room at one server; nobody takes the server out.
--- KEYS: 1 servers and how many watch there
--- ARGV: 1 server, 2 how many watch there, 3 channel, 4 what to tell, 5 seconds that the list lives
--- Answers {how many heard it}.
+-- Sets and publishes a server's subscriber count for a room. A count of 0 removes the server.
+-- KEYS: 1 subscriber counts by server
+-- ARGV: 1 server, 2 its subscriber count, 3 channel, 4 message to publish, 5 TTL of the counts in seconds
+-- Returns {number of receivers}.
 if ARGV[2] == '0' then
   redis.call('HDEL', KEYS[1], ARGV[1])
 else

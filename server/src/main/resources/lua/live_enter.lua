@@ -1,8 +1,9 @@
--- Enters a server among those that watch a room, and says how the room stands. What is told on the channel after the
--- mark is newer than the answer. Values of connections whose server is gone are taken away.
--- KEYS: 1 kept values, 2 when each was set, 3 servers and how many watch there
--- ARGV: 1 server, 2 how many watch there, 3 channel, 4 mark, 5 seconds that a value lives, 6 seconds that the list lives
--- Answers {{value, …}, oldest first, {server, count, …}}.
+-- Registers a server as a subscriber of a room and returns the room's state. Messages on the channel after the marker
+-- are newer than that state. Removes the per-connection values of servers that are gone.
+-- KEYS: 1 retained values, 2 when each was set, 3 subscriber counts by server
+-- ARGV: 1 server, 2 its subscriber count, 3 channel, 4 marker, 5 TTL of a value in seconds, 6 TTL of the counts in
+-- seconds
+-- Returns {{value, …} oldest first, {server, count, …}}.
 local time = redis.call('TIME')
 local oldest = (time[1] - ARGV[5]) * 1000000 + time[2]
 local lives = {}

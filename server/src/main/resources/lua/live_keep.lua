@@ -1,9 +1,9 @@
--- Keeps the newest values of a room, and tells everybody who watches. Past its bounds the oldest values go.
--- KEYS: 1 kept values, the bytes of all under '', 2 when each was set, 3 that the server is there: without it, as after
---       the loss of all keys, values of its connections would be taken away
--- ARGV: 1 channel, 2 what to tell, 3 most values, 4 most bytes, 5 seconds that all of it lives, 6 seconds that the server
---       is there, then for each event: its field, the bytes of its data (0 takes the value away), the event
--- Answers {how many heard it}.
+-- Stores the newest retained values of a room and publishes the events. Evicts the oldest values beyond the limits.
+-- KEYS: 1 retained values, with their total bytes under '', 2 when each was set, 3 the server's heartbeat. If it were
+-- missing, as after a loss of all keys, the values of the server's connections would be removed.
+-- ARGV: 1 channel, 2 message to publish, 3 maximum values, 4 maximum bytes, 5 TTL of the values in seconds, 6 TTL of
+-- the heartbeat in seconds, then for each event: its field, its data length (0 removes the value), the event
+-- Returns {number of receivers}.
 local time = redis.call('TIME')
 local now = time[1] * 1000000 + time[2]
 

@@ -1,7 +1,7 @@
--- Confirms a node number; enters it again, if that is wished, when Redis does not know of it.
--- KEYS: 1 the number, 2 since when Redis has not been emptied
--- ARGV: 1 mark of the holder, 2 milliseconds that it lives, 3 whether to enter it again: 1 or 0
--- Answers {'stands'}, {'entered'}, {'missing'} or, when it is another's, {'taken'}.
+-- Renews a node number. If Redis has no entry for it, optionally registers it again.
+-- KEYS: 1 the number, 2 the time since which Redis has kept its data
+-- ARGV: 1 the holder's token, 2 TTL in milliseconds, 3 whether to register it again: 1 or 0
+-- Returns {'stands'}, {'entered'}, {'missing'}, or {'taken'} if another process holds it.
 local time = redis.call('TIME')
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
 redis.call('SET', KEYS[2], string.format('%.0f', now), 'NX')

@@ -1,8 +1,8 @@
--- Takes a node number that nobody has.
--- KEYS: 1 since when Redis has not been emptied; all others are named here
--- ARGV: 1 mark of the holder, 2 milliseconds that it lives, 3 where to begin to look, 4 highest number,
---       5 milliseconds after which Redis counts as settled
--- Answers {number or -1, 1 if Redis is settled or 0}.
+-- Acquires a free node number.
+-- KEYS: 1 the time since which Redis has kept its data; the script builds the other keys
+-- ARGV: 1 the holder's token, 2 TTL in milliseconds, 3 first number to try, 4 highest number, 5 milliseconds after
+-- which Redis counts as settled
+-- Returns {number or -1, 1 if Redis is settled or 0}.
 local time = redis.call('TIME')
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
 

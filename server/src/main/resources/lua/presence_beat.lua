@@ -1,9 +1,9 @@
--- One beat: renews a lease, lets go some users of one lease that ended, and makes offline some users
--- whose grace is over. Who beats first does it, for all gateways.
+-- One heartbeat: renews a lease, removes a batch of users from one expired lease, and takes offline a batch of users
+-- whose grace period has ended. Whichever process runs first does this for all gateways.
 -- KEYS: 1 leases, 2 online, 3 last seen
--- ARGV: 1 lease, 2 its length in milliseconds, 3 grace in milliseconds, 4 most users of each kind,
---       5 how many users are remembered in last seen
--- Answers {1 if the lease is held or 0, 1 if there is more to do or 0}.
+-- ARGV: 1 lease, 2 its duration in milliseconds, 3 grace period in milliseconds, 4 batch size for each step, 5 maximum
+-- number of users in last seen
+-- Returns {1 if the lease is held or 0, 1 if work remains or 0}.
 local time = redis.call('TIME')
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
 local length, grace, most = tonumber(ARGV[2]), tonumber(ARGV[3]), tonumber(ARGV[4])

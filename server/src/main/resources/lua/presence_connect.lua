@@ -1,8 +1,8 @@
--- Starts a session, in place of the one the same device has, if any.
+-- Starts a session, replacing any session of the same device.
 -- KEYS: 1 leases, 2 online, 3 the user's sessions, 4 the users of the lease
--- ARGV: 1 user, 2 device, 3 gateway, 4 connection, 5 lease, 6 most devices
--- Answers {'live', connected at, gateway and connection of the replaced session or ''},
--- {'full'} when the user has too many other devices, {'lost'} when the lease is gone.
+-- ARGV: 1 user, 2 device, 3 gateway, 4 connection, 5 lease, 6 maximum devices
+-- Returns {'live', connected at, gateway and connection of the replaced session or ''}, {'full'} if the user has too
+-- many other devices, or {'lost'} if the lease has expired.
 local time = redis.call('TIME')
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
 

@@ -1,7 +1,7 @@
--- Ends a session, unless another took its place; without any other the user leaves after the grace.
+-- Ends a session, unless it has been replaced. A user with no other session goes offline after the grace period.
 -- KEYS: 1 leases, 2 online, 3 last seen, 4 the user's sessions
--- ARGV: 1 user, 2 device, 3 gateway, 4 connection, 5 grace in milliseconds
--- Answers {1} when it was there, {0} when not.
+-- ARGV: 1 user, 2 device, 3 gateway, 4 connection, 5 grace period in milliseconds
+-- Returns {1} if the session existed, otherwise {0}.
 local time = redis.call('TIME')
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
 

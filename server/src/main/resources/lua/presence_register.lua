@@ -1,9 +1,9 @@
--- Takes a lease, or registers under it sessions that were connected before. A session of the same
--- device that lives and was connected later stays.
+-- Acquires a lease, or registers already connected sessions under it. A live session of the same device that connected
+-- later is kept.
 -- KEYS: 1 leases, 2 online, 3 the users of the lease
--- ARGV: 1 lease, 2 its length in milliseconds if it is to be taken, or '' if it is held;
---       then for each session: user, device, gateway, connection, connected at
--- Answers {'held'}, or {'lost'} when the lease is gone.
+-- ARGV: 1 lease, 2 its duration in milliseconds to acquire it, or '' if it is already held; then for each session:
+-- user, device, gateway, connection, connected at
+-- Returns {'held'}, or {'lost'} if the lease has expired.
 local time = redis.call('TIME')
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
 

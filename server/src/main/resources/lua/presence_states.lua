@@ -1,7 +1,7 @@
--- The states of users, as of one moment.
+-- Reads the statuses of users atomically.
 -- KEYS: 1 online, 2 last seen
 -- ARGV: users
--- Answers for each in turn: -1 online; else the milliseconds of when last seen, 0 not known.
+-- Returns, for each user in order: -1 if online, otherwise the last-seen time in milliseconds, or 0 if unknown.
 local states = {}
 for first = 1, #ARGV, 1000 do
   local last = math.min(first + 999, #ARGV)

@@ -1,7 +1,7 @@
--- Takes permits from a token bucket, all or none. A bucket that is full again is no key.
--- KEYS: 1 the bucket: "<permits there> <microseconds when>"
--- ARGV: 1 permits refilled in each period, 2 the period in microseconds, 3 burst, 4 permits wanted
--- Answers {0} when they were taken, else {microseconds until they are there}.
+-- Acquires permits from a token bucket, all or none. The key of a full bucket expires.
+-- KEYS: 1 the bucket: "<available permits> <time in microseconds>"
+-- ARGV: 1 permits refilled per period, 2 the period in microseconds, 3 burst, 4 permits requested
+-- Returns {0} if they were acquired, otherwise {microseconds until they are available}.
 local time = redis.call('TIME')
 local now = time[1] * 1000000 + time[2]
 local perMicro, burst, wanted = ARGV[1] / ARGV[2], tonumber(ARGV[3]), tonumber(ARGV[4])

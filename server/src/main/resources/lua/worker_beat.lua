@@ -1,7 +1,7 @@
--- Says that a worker lives, forgets those whose time is over, and lists those who live.
--- KEYS: 1 workers: when each counts as gone, in milliseconds
--- ARGV: 1 worker, 2 how long it lives without another beat, in milliseconds
--- Answers {1 if it counted as living before or 0, the workers}.
+-- Records a worker's heartbeat, removes expired workers, and lists the live ones.
+-- KEYS: 1 workers, each with its expiry in milliseconds
+-- ARGV: 1 worker, 2 TTL in milliseconds
+-- Returns {1 if the worker was already live or 0, the workers}.
 local time = redis.call('TIME')
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
 redis.call('ZREMRANGEBYSCORE', KEYS[1], '-inf', now)

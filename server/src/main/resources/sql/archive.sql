@@ -1,10 +1,10 @@
--- What belongs to one person or is under a legal hold, in pieces, for files of any length.
+-- Data export of one user or of a legal hold, read in chunks so that exports can be of any size.
 
 -- name: address_of_user
 SELECT email FROM users WHERE user_id = :user_id AND NOT former
 
 -- name: rooms_of_person
--- Those that the person is or was in.
+-- The rooms of which the user is or was a member.
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,
   m.role, m.joined_at, m.left_at, CASE WHEN f.room_id IS NULL THEN r.name ELSE f.name END
 FROM room_members m JOIN rooms r ON r.room_id = m.room_id
@@ -12,8 +12,8 @@ LEFT JOIN former_room_names f ON f.room_id = m.room_id AND f.user_id = m.user_id
 WHERE m.user_id = :user_id ORDER BY m.room_id
 
 -- name: written_messages
--- Of one person, or of everybody for null, in a part of a room, but for deleted ones. The zero keeps the planner from collecting all
--- that a person wrote for each part.
+-- One user's messages, or all messages for null, in a range of a room, excluding deleted ones. Adding zero stops the
+-- planner from collecting all of the user's messages for each range.
 SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}
 FROM (
   SELECT * FROM messages
@@ -28,7 +28,7 @@ SELECT seq, reaction FROM reactions
 WHERE room_id = :room_id AND seq > :after AND seq <= :up_to AND user_id = :user_id AND is_on ORDER BY seq, reaction
 
 -- name: people_of_room
--- Who is and was in it, by the names they had.
+-- Current and former members, with the names that they had.
 SELECT m.user_id, coalesce(h.username, u.username), coalesce(h.display_name, u.display_name), coalesce(h.email, u.email)
 FROM room_members m JOIN users u ON u.user_id = m.user_id LEFT JOIN held_people h ON h.user_id = m.user_id
 WHERE m.room_id = :room_id AND m.user_id > :after ORDER BY m.user_id LIMIT :limit
@@ -38,11 +38,11 @@ SELECT u.user_id, coalesce(h.username, u.username), coalesce(h.display_name, u.d
 FROM users u LEFT JOIN held_people h ON h.user_id = u.user_id WHERE u.user_id = :user_id
 
 -- name: earlier_wordings
--- What messages under a hold said before they were edited, deleted or expired.
+-- The versions of held messages from before they were edited, deleted or expired.
 SELECT number, room_id, seq, message_id, user_id, message_type, content, accepted_at, replaced_at FROM held_messages
 WHERE number > :after AND (room_id = :room_id OR user_id = :user_id) ORDER BY number LIMIT :limit
 
 -- name: held_files
--- Of messages that were deleted under a hold.
+-- The files of messages that were deleted under a hold.
 SELECT {file} FROM held_files f
 WHERE (f.room_id = :room_id OR f.user_id = :user_id) AND f.file_id > :after ORDER BY f.file_id LIMIT :limit

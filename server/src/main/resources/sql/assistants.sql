@@ -1,7 +1,7 @@
--- What people let their assistants in with.
+-- Access tokens for MCP clients.
 
 -- name: insert_assistant
--- Unless the person has :most.
+-- Inserts nothing if the user already has :most tokens.
 INSERT INTO assistant_tokens (token_id, hash, user_id, name, created_at, issuer, expires_at)
 SELECT :token_id, :hash, :user_id, :name, :now, :issuer, :expires_at
 WHERE (SELECT count(*) FROM assistant_tokens WHERE user_id = :user_id) < :most

@@ -1,12 +1,12 @@
--- What administrators did, and who was refused.
+-- The audit log of administrative actions and rejected sign-ins.
 
 -- name: add_entries
 INSERT INTO audit_log (at, user_id, application, action, target, address, detail)
 SELECT :now, :user_id, :application, :action, target, :address, :detail FROM unnest(:targets::text[]) AS target
 
 -- name: entries
--- The newest first; :before is the number of the last one of the page before, or the highest there is.
--- Of a person both what they did and what was done to them; :action null for any.
+-- Newest first. :before is the last number of the previous page, or the maximum value. :person matches the actor or the
+-- target. A null :action matches all actions.
 SELECT number, at, user_id, application, action, target, address, detail FROM audit_log
 WHERE number < :before AND at >= :since AND at < :until AND (:action::text IS NULL OR action = :action)
   AND (:person::bigint IS NULL OR user_id = :person OR target = :person::bigint::text)

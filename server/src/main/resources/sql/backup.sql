@@ -1,7 +1,7 @@
--- A copy of the database's files while it runs.
+-- Base backup of the running database.
 
 -- name: keep_log
--- Ends with the connection; until then the server keeps all of its log from here on.
+-- A temporary slot: the server retains all WAL from this point until the connection closes.
 SELECT pg_create_physical_replication_slot('backup_' || pg_backend_pid(), true, true)::text
 
 -- name: begin_backup

@@ -1,4 +1,4 @@
--- Accounts of programs.
+-- Bot accounts.
 
 -- name: insert_bot
 WITH program AS (UPDATE users SET is_bot = true WHERE user_id = :user_id)
@@ -21,7 +21,7 @@ JOIN users u ON u.user_id = b.user_id AND NOT u.deactivated
 ORDER BY u.username_key
 
 -- name: change_bot
--- Servers look at standings for who has other rights than they came with.
+-- Updates standing_at if the permissions change, so that servers that poll account statuses detect it.
 WITH noted AS (UPDATE users SET standing_at = clock_timestamp() WHERE user_id = :user_id
   AND EXISTS (SELECT FROM bots WHERE user_id = :user_id AND rights <> :rights::text[]))
 UPDATE bots SET url = :url, secret = :secret, rights = :rights::text[], commands = :commands::jsonb WHERE user_id = :user_id
@@ -33,7 +33,7 @@ UPDATE bots SET url = :url, secret = :secret WHERE user_id = :user_id
 UPDATE bots SET used_at = :now WHERE user_id = :user_id
 
 -- name: end_bot_tokens
--- Those that ended long ago are known everywhere.
+-- Also deletes tokens that were revoked so long ago that all servers know.
 WITH known AS (DELETE FROM bot_tokens WHERE ended_at < :now::timestamptz - interval '1 day')
 UPDATE bot_tokens SET ended_at = :now WHERE user_id = :user_id AND ended_at IS NULL
 
@@ -49,7 +49,7 @@ WHERE t.hash = :hash AND t.ended_at IS NULL AND NOT u.deactivated
 DELETE FROM bots WHERE user_id = :user_id
 
 -- name: free_name
--- Of a bot that is gone, so that another can have it.
+-- Releases the username of a deleted bot for reuse.
 UPDATE users SET username = left(username, 40) || '-' || user_id, username_key = left(username_key, 40) || '-' || user_id,
   deactivated = true
 WHERE user_id = :user_id

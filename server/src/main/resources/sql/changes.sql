@@ -1,11 +1,11 @@
--- What becomes of messages after they were sent.
+-- Edits, deletions, reactions and pins of sent messages.
 
 -- name: lock_rooms
--- Lowest id first, as a batch of messages does.
+-- Locks in ID order, as a message batch does.
 SELECT room_id, last_rev, has_details FROM rooms WHERE room_id = ANY (:locked_rooms) ORDER BY room_id FOR NO KEY UPDATE
 
 -- name: reactions_to_change
--- Those of the reactions that are there.
+-- Returns the given reactions that are currently set.
 SELECT r.room_id, r.seq, r.user_id, r.reaction
 FROM unnest(:reacted_rooms::bigint[], :reacted_seqs::bigint[], :reacting_users::bigint[], :reactions::text[])
   AS d (room_id, seq, user_id, reaction)
@@ -17,7 +17,7 @@ WHERE r.is_on
 SELECT room_id, count(*) FROM message_changes WHERE room_id = ANY (:pinned_rooms) AND pinned_at IS NOT NULL GROUP BY room_id
 
 -- name: newest_reactors
--- :except are users whose reactions changed in this transaction.
+-- :except lists the users whose reactions changed in this transaction.
 SELECT user_id FROM reactions
 WHERE room_id = :room_id AND seq = :seq AND reaction = :reaction AND is_on AND user_id <> ALL (:except::bigint[])
 ORDER BY rev DESC LIMIT :limit
@@ -28,7 +28,7 @@ FROM unnest(:changed_rooms::bigint[], :last_revs::bigint[]) AS d (room_id, rev)
 WHERE rooms.room_id = d.room_id
 
 -- name: write_changes
--- Its place in a thread a message keeps, and its files until it is deleted (V25).
+-- A message keeps its thread, and keeps its files until it is deleted (V25).
 INSERT INTO message_changes (room_id, seq, rev, edited_at, pinned_at, deleted, reactions, quote_seq, quiet, mentions, replies,
   buttons)
 SELECT room_id, seq, rev, edited_at, pinned_at, deleted, reactions, quote_seq, quiet, mentions::bigint[], replies::bigint[],
@@ -54,13 +54,14 @@ SELECT * FROM unnest(:reacted_rooms::bigint[], :reacted_seqs::bigint[], :reactin
 ON CONFLICT (room_id, seq, user_id, reaction) DO UPDATE SET rev = excluded.rev, is_on = excluded.is_on
 
 -- name: forget_reactions
--- Of deleted messages.
+-- Deletes the reactions to deleted messages.
 DELETE FROM reactions r USING unnest(:deleted_rooms::bigint[], :deleted_seqs::bigint[]) AS d (room_id, seq)
 WHERE r.room_id = d.room_id AND r.seq = d.seq
 
 -- name: changes_after
--- One row without a message when there are none: it says where the room stands. By rev; but whoever comes back after thousands of
--- messages expired that they do not hold would have to be led past all of these: for them by seq, which the zeros see to.
+-- If there are no changes, returns one row without a message, which holds the room's head. Normally scans by rev. A
+-- client that returns after thousands of messages that it never loaded have expired would have to skip all of those, so
+-- that case scans by seq; adding zero forces that plan.
 SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
        {details}, r.last_rev, r.last_seq
 FROM (
@@ -93,7 +94,7 @@ CROSS JOIN LATERAL (SELECT * FROM messages WHERE room_id = c.room_id AND seq = c
 WHERE c.room_id = :room_id AND c.pinned_at IS NOT NULL ORDER BY c.pinned_at DESC, c.rev DESC
 
 -- name: reactors
--- :before_rev is that of the last row of the page before, or the highest there is.
+-- :before_rev is the rev of the last row of the previous page, or the maximum value.
 SELECT user_id, rev FROM reactions
 WHERE room_id = :room_id AND seq = :seq AND reaction = :reaction AND is_on AND rev < :before_rev
 ORDER BY rev DESC LIMIT :limit

@@ -1,7 +1,7 @@
--- Taking everything from one database into another that has the same schema.
+-- Copies all data from one database to another with the same schema.
 
 -- name: tables
--- Those that others refer to come first.
+-- Referenced tables come first.
 WITH RECURSIVE referring (oid, after) AS (
   SELECT oid, 0 FROM pg_class WHERE relkind = 'r' AND relnamespace = current_schema()::regnamespace
   UNION ALL
@@ -50,7 +50,7 @@ END
 $$
 
 -- name: read_all
--- An index would tell the number of rows without the rows being read.
+-- With index scans, counting rows would not read the table itself.
 SELECT name, length(set_config(name, 'off', false)) FROM unnest(ARRAY['enable_indexonlyscan', 'enable_indexscan']) AS name
 
 -- name: count_rows

@@ -1,7 +1,8 @@
 -- Listing and revoking the credentials of a user.
 
 -- name: next_epoch
--- Runs before revoke_stored: it waits for transactions that issue a credential, so the next statement sees their rows.
+-- Runs before revoke_stored_credentials. It waits for transactions that issue a credential, so the next statement sees
+-- their rows.
 UPDATE users SET credential_epoch = credential_epoch + 1, kept_credential = :kept, standing_at = clock_timestamp()
 WHERE user_id = :user_id
 
@@ -23,7 +24,7 @@ SELECT u.user_id, u.deactivated, u.is_admin, b.rights, coalesce(u.standing_at, u
 FROM users u LEFT JOIN bots b ON b.user_id = u.user_id WHERE u.user_id = ANY (:user_ids) ORDER BY u.user_id FOR NO KEY UPDATE OF u
 
 -- name: read_standings
--- A removed user counts as deactivated.
+-- A deleted user counts as deactivated.
 SELECT u.user_id, u.deactivated, u.is_admin, b.rights, coalesce(u.standing_at, u.created_at), u.is_bot, u.credential_epoch,
   u.kept_credential
 FROM users u LEFT JOIN bots b ON b.user_id = u.user_id WHERE u.user_id = ANY (:user_ids)

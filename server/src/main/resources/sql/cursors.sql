@@ -1,7 +1,7 @@
--- What each device has acknowledged.
+-- The delivery position that each device has acknowledged.
 
 -- name: device_cursors
--- Every room of a user with what exists and what this device has acknowledged.
+-- Each of the user's rooms, with its newest seq and the seq that the device has acknowledged.
 SELECT r.room_id, r.last_seq, coalesce(c.last_seq, 0)
 FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 LEFT JOIN device_cursors c ON c.user_id = m.user_id AND c.device_id = :device_id AND c.room_id = m.room_id

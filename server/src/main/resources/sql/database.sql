@@ -1,25 +1,25 @@
--- The database itself.
+-- Statements about the database itself: privileges, replication and session settings.
 
 -- name: may_change_schema
--- Whether we may make tables.
+-- Whether the database user may create tables.
 SELECT has_schema_privilege(current_schema(), 'CREATE')
 
 -- name: installation_fact
--- Keeps the first value given for a key; returns what is kept.
+-- Stores a value for a key unless one exists, and returns the stored value.
 INSERT INTO installation (key, value) VALUES (:key, :value)
 ON CONFLICT (key) DO UPDATE SET value = installation.value RETURNING value
 
 -- name: written_position
--- How much of its log the primary has on disk, in bytes: everything that was committed and more.
+-- The primary's flushed WAL position in bytes. It covers at least all committed transactions.
 SELECT pg_wal_lsn_diff(pg_current_wal_flush_lsn(), '0/0')::bigint
 
 -- name: replayed_position
--- How much of the primary's log a standby has, in bytes; no row from a server that is no standby.
+-- A standby's replayed WAL position in bytes. Returns no row if the server is not a standby.
 SELECT pg_wal_lsn_diff(pg_last_wal_replay_lsn(), '0/0')::bigint WHERE pg_is_in_recovery()
 
 -- name: configure_session
--- Queries are small and look rows up by key: an index pays off however small the table, and neither JIT compilation nor a plan
--- for each key does.
+-- Queries are small key lookups, so an index pays off even for small tables, while JIT compilation and per-key plans do
+-- not.
 SELECT set_config('statement_timeout', :statement_timeout, false),
        set_config('idle_in_transaction_session_timeout', :idle_timeout, false),
        set_config('synchronous_commit', 'on', false),

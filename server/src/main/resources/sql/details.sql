@@ -1,8 +1,8 @@
--- What messages are besides their text: whom they name, what they answer, and what follows from it.
+-- Message details: mentions, quotes and threads, and their effects.
 
 -- name: named_users
--- Whom names mean, by their number: members with that user name, and everybody, whom in a room with more than :max_named
--- others only its admins may name. LIMIT: as in append_messages.
+-- Resolves names, identified by ordinal, to the members with that username. 'all' means all members; in a room with
+-- more than :max_named other members only admins may use it. LIMIT: see append_messages.
 SELECT d.number, u.user_id, true
 FROM unnest(:named_rooms::bigint[], :names::text[]) WITH ORDINALITY AS d (room_id, name, number)
 CROSS JOIN LATERAL (SELECT user_id FROM users WHERE username_key = d.name LIMIT 1) u
@@ -17,8 +17,8 @@ JOIN room_members m ON m.room_id = d.room_id AND m.user_id = d.writer_id
 WHERE d.name = 'all'
 
 -- name: answered_messages
--- Whether they were deleted, and the thread in which an answer to each stands: that of an answer, else its own; who began it,
--- and what was answered there.
+-- For each referenced message: whether it is deleted, and the thread that a reply to it belongs to (its thread if it is
+-- a reply, otherwise its own), with that thread's author and reply summary.
 SELECT d.room_id, d.seq, a.message_type = 'deleted', t.seq, t.user_id, c.replies
 FROM unnest(:answered_rooms::bigint[], :answered_seqs::bigint[]) AS d (room_id, seq)
 CROSS JOIN LATERAL (SELECT message_type FROM messages WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) a
@@ -28,14 +28,14 @@ CROSS JOIN LATERAL (
 LEFT JOIN LATERAL (SELECT replies FROM message_changes WHERE room_id = d.room_id AND seq = t.seq LIMIT 1) c ON true
 
 -- name: room_ends
--- How many messages of each room are never unread, and the newest that the room shows.
+-- For each room: the number of messages that never count as unread, and the newest message in the main timeline.
 SELECT r.room_id,
   coalesce((SELECT skipped FROM message_changes WHERE room_id = r.room_id AND skipped IS NOT NULL ORDER BY seq DESC LIMIT 1), 0),
   coalesce((SELECT shown_seq FROM message_changes WHERE room_id = r.room_id AND seq = r.last_seq), r.last_seq)
 FROM rooms r WHERE r.room_id = ANY (:ending_rooms)
 
 -- name: write_details
--- Of messages that were just stored.
+-- The details of newly stored messages.
 INSERT INTO message_changes (room_id, seq, quote_seq, thread_seq, in_room, quiet, mentions, files, buttons, skipped,
   shown_seq)
 SELECT room_id, seq, quote_seq, thread_seq, in_room, quiet, mentions::bigint[], files::jsonb, buttons::jsonb, skipped, shown_seq
@@ -44,15 +44,15 @@ FROM unnest(:room_ids::bigint[], :seqs::bigint[], :quotes::bigint[], :threads::b
   AS d (room_id, seq, quote_seq, thread_seq, in_room, quiet, mentions, files, buttons, skipped, shown_seq)
 
 -- name: write_replies
--- An answer is a change of the message that begins its thread.
+-- A reply is a change of its thread's root message.
 INSERT INTO message_changes (room_id, seq, rev, replies)
 SELECT room_id, seq, rev, replies::bigint[]
 FROM unnest(:thread_rooms::bigint[], :thread_seqs::bigint[], :revs::bigint[], :replies::text[]) AS d (room_id, seq, rev, replies)
 ON CONFLICT (room_id, seq) DO UPDATE SET rev = excluded.rev, replies = excluded.replies
 
 -- name: follow_threads
--- Who answers follows, whatever they wanted before, and has read what stands before. Who began the thread follows from its first
--- answer on, unless they wanted something else.
+-- The author of a reply follows the thread regardless of any earlier choice, and has read the earlier replies. The
+-- author of the root message follows it from the first reply on, unless that user has chosen otherwise.
 INSERT INTO thread_followers (user_id, room_id, thread_seq, follows, read_seq)
 SELECT user_id, room_id, thread_seq, true, read_seq
 FROM unnest(:followers::bigint[], :followed_rooms::bigint[], :followed_threads::bigint[], :read_seqs::bigint[])
@@ -61,7 +61,7 @@ ON CONFLICT (room_id, thread_seq, user_id) DO UPDATE SET follows = true, read_se
 WHERE excluded.read_seq > excluded.thread_seq
 
 -- name: newest_answers
--- The newest answers in a thread, but for deleted ones. :except are deleted in this transaction.
+-- The newest replies in a thread, excluding deleted ones. :except lists those that this transaction deletes.
 SELECT c.seq, coalesce(m.user_id, c.sent_by), coalesce(m.accepted_at, c.sent_at)
 FROM (
   SELECT seq, sent_by, sent_at FROM message_changes
@@ -71,8 +71,9 @@ LEFT JOIN LATERAL (SELECT user_id, accepted_at FROM messages WHERE room_id = :ro
 ORDER BY c.seq DESC
 
 -- name: thread_after
--- The oldest answers in a thread between two seqs; given an answer, those of its thread. One row without a message when there is
--- none: it says where the room stands. Of a message in the remote store there is only its place.
+-- The oldest replies between two seqs in a thread, which may be given by any of its replies. If there are none, returns
+-- one row without a message, which holds the room's head. For a message in the external store, returns only its
+-- position.
 SELECT r.room_id, c.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
        {details}, r.last_rev, r.last_seq
 FROM rooms r
@@ -86,7 +87,7 @@ LEFT JOIN LATERAL (SELECT * FROM messages WHERE room_id = r.room_id AND seq = c.
 WHERE r.room_id = :room_id ORDER BY c.seq
 
 -- name: thread_before
--- The newest ones, newest first.
+-- The newest replies, newest first.
 SELECT r.room_id, c.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
        {details}, r.last_rev, r.last_seq
 FROM rooms r
@@ -100,7 +101,7 @@ LEFT JOIN LATERAL (SELECT * FROM messages WHERE room_id = r.room_id AND seq = c.
 WHERE r.room_id = :room_id ORDER BY c.seq DESC
 
 -- name: shown_after
--- The oldest messages between two seqs, but for those that only their thread shows.
+-- The oldest messages between two seqs, excluding replies that appear only in their thread.
 SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
        {details}, r.last_rev, r.last_seq
 FROM rooms r
@@ -113,7 +114,7 @@ LEFT JOIN LATERAL (
 WHERE r.room_id = :room_id ORDER BY m.seq
 
 -- name: shown_before
--- The newest ones, newest first.
+-- The newest messages of the main timeline, newest first.
 SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
        {details}, r.last_rev, r.last_seq
 FROM rooms r
@@ -126,8 +127,8 @@ LEFT JOIN LATERAL (
 WHERE r.room_id = :room_id ORDER BY m.seq DESC
 
 -- name: threads_of_user
--- Threads that a user follows, answered last first, with how many answers are not read. :before_at, :before_room and :before_seq
--- are those of the last row of the page before, or the highest there are.
+-- The threads that a user follows, most recent reply first, with their unread counts. :before_at, :before_room and
+-- :before_seq come from the last row of the previous page, or are the maximum values.
 SELECT f.room_id, f.last_at, f.read_seq,
        (SELECT count(*) FROM message_changes
         WHERE room_id = f.room_id AND thread_seq = f.thread_seq AND seq > f.read_seq AND NOT deleted AND quiet IS NOT TRUE),
@@ -145,7 +146,8 @@ CROSS JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = f.room_id AND 
 ORDER BY f.last_at DESC, f.room_id DESC, f.thread_seq DESC
 
 -- name: follow_thread
--- Given an answer, its thread. Who begins to follow has read what is there. Answers nothing when the room has no such message.
+-- Given a reply, applies to its thread. A new follower has read all existing replies. Returns no row if the room has no
+-- such message.
 INSERT INTO thread_followers (user_id, room_id, thread_seq, follows, read_seq)
 SELECT :user_id::bigint, m.room_id, coalesce(c.thread_seq, m.seq), :follows::boolean, r.last_seq
 FROM messages m JOIN rooms r ON r.room_id = m.room_id
@@ -155,7 +157,7 @@ ON CONFLICT (room_id, thread_seq, user_id) DO UPDATE SET follows = excluded.foll
 RETURNING thread_seq
 
 -- name: read_thread
--- Moves the marker forward, never back and never past the newest message. Who does not follow the thread still does not.
+-- Advances the read marker, never backward or past the newest message. Does not make the user a follower.
 INSERT INTO thread_followers AS f (user_id, room_id, thread_seq, follows, read_seq)
 SELECT :user_id::bigint, m.room_id, coalesce(c.thread_seq, m.seq), false, least(:read_seq::bigint, r.last_seq)
 FROM messages m JOIN rooms r ON r.room_id = m.room_id

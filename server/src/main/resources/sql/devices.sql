@@ -1,7 +1,8 @@
--- Devices and what their users want to be notified of.
+-- Devices, push subscriptions and notification preferences.
 
 -- name: devices_of_user
--- Where a user is signed in, and what is notified; one row for a browser that gives itself another name than its token.
+-- The devices with a session or a push subscription. A browser whose subscription has a different device ID from its
+-- session is one row.
 SELECT coalesce(p.device_id, f.device_id) AS device, f.signed_in_at, p.kind
 FROM (SELECT device_id, max(created_at) AS signed_in_at FROM refresh_families f
       WHERE user_id = :user_id AND revoked_at IS NULL
@@ -12,7 +13,7 @@ FULL JOIN (SELECT device_id, coalesce(sign_in, device_id) AS sign_in, kind FROM 
 ORDER BY device
 
 -- name: delete_push_address
--- Takes an address from whoever had it. All but :device_id of :user_id, who keeps it.
+-- Removes an address from all devices except :device_id of :user_id.
 DELETE FROM push_devices WHERE kind = :kind AND kind <> 'log' AND address = :address AND (user_id, device_id) <> (:user_id,
   :device_id)
 
@@ -24,13 +25,13 @@ ON CONFLICT (user_id, device_id) DO UPDATE SET kind = excluded.kind, address = e
   created_at = excluded.created_at, payload = excluded.payload
 
 -- name: trim_push_devices
--- Keeps the devices that asked last.
+-- Keeps only the most recently registered devices.
 DELETE FROM push_devices WHERE user_id = :user_id AND device_id IN (
   SELECT device_id FROM push_devices WHERE user_id = :user_id ORDER BY created_at DESC, device_id OFFSET :kept)
 
 -- name: watch_rooms_of_user
--- Has the rooms of a user watched from their present end on, unless they are already. Locks them, lowest id first, so that
--- none is deleted meanwhile: what is deleted already is left out.
+-- Starts push checkpoints at the current head of the user's rooms that have none. Locks the rooms in ID order, so that
+-- none is deleted concurrently; rooms that are already deleted are skipped.
 INSERT INTO followers (name, room_id, seq, rev)
 SELECT 'push', r.room_id, r.last_seq, r.last_rev FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 WHERE m.user_id = :user_id AND m.left_at IS NULL
@@ -42,7 +43,8 @@ ON CONFLICT DO NOTHING
 DELETE FROM push_devices WHERE user_id = :user_id AND device_id = :device_id
 
 -- name: forget_push_device
--- Unless it has another address by now, or has asked again. :gone_since is since when nobody is there, or null for now.
+-- Keeps the device if it has since changed its address or subscribed again. :gone_since is when the address became
+-- invalid, or null for now.
 DELETE FROM push_devices
 WHERE user_id = :user_id AND device_id = :device_id AND address = :address AND created_at <= coalesce(:gone_since::timestamptz,
   'infinity')

@@ -1,4 +1,4 @@
--- The server's own emoji.
+-- Custom emoji.
 
 -- name: list_emoji
 SELECT name, picture_id, user_id FROM emoji ORDER BY name

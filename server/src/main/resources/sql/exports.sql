@@ -1,7 +1,7 @@
--- What leaves for other places.
+-- Rooms and users for exports to other systems.
 
 -- name: rooms_to_export
--- All, or those that somebody is in.
+-- All rooms, or those of one member.
 SELECT r.room_id FROM rooms r
 WHERE :of_user::bigint = 0 OR EXISTS (SELECT FROM room_members WHERE room_id = r.room_id AND user_id = :of_user AND left_at IS NULL)
 ORDER BY r.room_id

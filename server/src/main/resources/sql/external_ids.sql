@@ -1,7 +1,7 @@
--- Ids that applications have for what they made here.
+-- The IDs that applications assign to the users and rooms that they create.
 
 -- name: claim_external_ids
--- Neither takes what another has. In one order, so that two calls cannot deadlock.
+-- Skips a pair if either ID is already linked. Inserts in a fixed order, so that two calls cannot deadlock.
 INSERT INTO external_ids (kind, external_id, id)
 SELECT :kind, d.external_id, d.id FROM unnest(:external_ids::text[], :ids::bigint[]) AS d (external_id, id) ORDER BY 2
 ON CONFLICT DO NOTHING

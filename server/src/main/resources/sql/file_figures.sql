@@ -1,14 +1,14 @@
--- How much room files take.
+-- File storage usage and reservations.
 
 -- name: figures
--- Of a kind and its id, with what came and went a moment ago.
+-- The usage of one scope, including the changes that have not been aggregated yet.
 SELECT coalesce(sum(files), 0)::bigint, coalesce(sum(bytes), 0)::bigint FROM (
   SELECT files, bytes FROM file_figures WHERE kind = :kind AND id = :id
   UNION ALL SELECT files, bytes FROM file_moves
   WHERE CASE :kind WHEN 'room' THEN room_id = :id WHEN 'person' THEN user_id = :id ELSE true END) f
 
 -- name: add_up
--- One statement, so that whoever reads sees each file once. Several servers may do it at once.
+-- A single statement, so that readers count each file exactly once. Several servers may run it concurrently.
 WITH added AS (
   DELETE FROM file_moves WHERE number IN (SELECT number FROM file_moves ORDER BY number LIMIT :limit FOR UPDATE SKIP LOCKED)
   RETURNING room_id, user_id, files, bytes)
@@ -24,7 +24,7 @@ ON CONFLICT (kind, id) DO UPDATE SET files = file_figures.files + excluded.files
 DELETE FROM file_figures WHERE files = 0
 
 -- name: forget_late
--- What was held for files whose server has died.
+-- Deletes the reservations of uploads whose server has crashed.
 DELETE FROM arriving_files WHERE until < now()
 
 -- name: hold_room

@@ -1,7 +1,7 @@
--- Files that people send. {file} stands for what others see of one, of a row f.
+-- Uploaded files. {file} expands to the public columns of a row with the alias f.
 
 -- name: expect_file
--- Its bytes are removed in a day, unless add_file comes before.
+-- The content is deleted after a day unless insert_file runs first.
 INSERT INTO removed_files (file_id, removed_at) VALUES (:file_id, now() + interval '1 day')
 
 -- name: add_file
@@ -12,7 +12,7 @@ SELECT file_id, :room_id, :user_id, :name, :content_type, :size, :sum, :width, :
 FROM expected
 
 -- name: find_file
--- For members of its room; until a message has it, only for who sent it.
+-- Visible to the members of its room. An unattached file is visible only to its uploader.
 SELECT {file}, f.sha256 FROM files f
 JOIN room_members p ON p.room_id = f.room_id AND p.user_id = :user_id AND p.left_at IS NULL
 JOIN rooms r ON r.room_id = f.room_id
@@ -25,7 +25,7 @@ JOIN rooms r ON r.room_id = f.room_id
 WHERE f.file_id = ANY (:file_ids) AND (f.seq IS NOT NULL OR f.user_id = :user_id)
 
 -- name: remove_file
--- Removes it while no message has it. Answers whose it is and whether a message has it.
+-- Deletes the file if it is unattached. Returns its uploader and whether it is attached.
 WITH found AS (
   SELECT f.file_id, f.user_id, f.seq FROM files f
   JOIN room_members p ON p.room_id = f.room_id AND p.user_id = :user_id AND p.left_at IS NULL
@@ -38,12 +38,13 @@ WITH found AS (
 SELECT user_id, seq IS NOT NULL FROM found
 
 -- name: waiting_files
--- How many of the files wait in the room for a message of who sent them.
+-- Counts the given files that the user uploaded to the room and that are still unattached.
 SELECT count(*) FROM files WHERE file_id = ANY (:file_ids) AND room_id = :room_id AND user_id = :user_id AND seq IS NULL
   AND created_at > :since
 
 -- name: files_of_room
--- Newest message first. :before_seq and :before_file are those of the last one of the page before, or the highest there are.
+-- Newest message first. :before_seq and :before_file come from the last row of the previous page, or are the maximum
+-- values.
 SELECT {file}, f.seq, f.user_id, m.accepted_at FROM files f
 CROSS JOIN LATERAL (
   SELECT accepted_at FROM messages WHERE room_id = f.room_id AND seq = f.seq
@@ -53,7 +54,7 @@ WHERE f.room_id = :room_id AND f.seq IS NOT NULL AND (f.seq, f.file_id) < (:befo
 ORDER BY f.seq DESC, f.file_id DESC LIMIT :limit
 
 -- name: files_to_take
--- Those that wait for the messages of a batch, held until it is written.
+-- Locks the unattached files of a batch until the batch is written.
 SELECT {file}, f.room_id, f.user_id FROM files f
 WHERE f.file_id = ANY (:file_ids) AND f.seq IS NULL ORDER BY f.file_id FOR UPDATE
 
@@ -62,13 +63,13 @@ UPDATE files f SET seq = d.seq
 FROM unnest(:taken_files::bigint[], :taken_seqs::bigint[]) AS d (file_id, seq) WHERE f.file_id = d.file_id
 
 -- name: name_files
--- The names of its files stand for the text of a message that has none.
+-- A message without text has its file names as its content.
 UPDATE messages m SET content = d.content
 FROM unnest(:named_rooms::bigint[], :named_seqs::bigint[], :contents::text[]) AS d (room_id, seq, content)
 WHERE m.room_id = d.room_id AND m.seq = d.seq
 
 -- name: all_files
--- Also those that were deleted and are held; of these nobody keeps a sum.
+-- Includes deleted files under a legal hold, which have no checksum.
 SELECT {file}, f.sha256 FROM (
   (SELECT file_id, name, content_type, size, width, height, duration_ms, previews, sha256 FROM files
    WHERE file_id > :after ORDER BY file_id LIMIT :limit)
@@ -81,12 +82,12 @@ SELECT {file}, f.sha256 FROM (
 SELECT (SELECT count(*) FROM files) + (SELECT count(*) FROM held_files)
 
 -- name: removed_files
--- For :millis at least, by the database's clock.
+-- Files that were deleted at least :millis ago, by the database's clock.
 SELECT file_id FROM removed_files WHERE removed_at <= now() - :millis * interval '1 ms' ORDER BY removed_at LIMIT :limit
 
 -- name: forget_removed_files
 DELETE FROM removed_files WHERE file_id = ANY (:file_ids)
 
 -- name: drop_waiting_files
--- Sent before :before, and taken up by no message since.
+-- Files that were uploaded before :before and never attached.
 DELETE FROM files WHERE file_id IN (SELECT file_id FROM files WHERE seq IS NULL AND created_at < :before LIMIT :limit)

@@ -1,13 +1,13 @@
--- Places of those who follow the store.
+-- The checkpoints and leases of message consumers.
 
 -- name: rooms_behind
--- Rooms with messages, or changes of messages, that a follower has not dealt with.
+-- Rooms with messages or changes that a consumer has not processed.
 SELECT f.room_id, f.seq, coalesce(f.rev, r.last_rev), r.last_seq, r.last_rev
 FROM followers f JOIN rooms r ON r.room_id = f.room_id
 WHERE f.name = :name AND (r.last_seq > f.seq OR r.last_rev > f.rev) LIMIT 10000
 
 -- name: take_rooms
--- Those of the rooms that no other server is dealing with, and that are where they were when they were found.
+-- Leases the given rooms that no other server has leased and whose checkpoint has not moved since they were listed.
 UPDATE followers SET taken_until = :until WHERE name = :name AND room_id IN (
   SELECT f.room_id FROM followers f
   JOIN unnest(:room_ids::bigint[], :seqs::bigint[], :revs::bigint[]) AS d (room_id, seq, rev) ON d.room_id = f.room_id

@@ -1,7 +1,7 @@
 -- Legal holds.
 
 -- name: name_of_room
--- A direct room has none.
+-- A direct room has no name.
 SELECT coalesce(name, '') FROM rooms WHERE room_id = :room_id
 
 -- name: name_of_user
@@ -21,17 +21,17 @@ SELECT hold_id, room_id, user_id, name, reason, created_at FROM legal_holds WHER
 UPDATE legal_holds SET released_at = :now WHERE hold_id = :hold_id AND released_at IS NULL
 
 -- name: next_released
--- One that no other server is at work on.
+-- A released hold that no other server is processing.
 SELECT hold_id, room_id, user_id FROM legal_holds WHERE released_at IS NOT NULL ORDER BY hold_id LIMIT 1 FOR UPDATE SKIP LOCKED
 
 -- name: forget_some
--- What no other hold keeps.
+-- Deletes a batch of messages that no other hold retains.
 DELETE FROM held_messages WHERE number IN (
   SELECT number FROM held_messages
   WHERE (room_id = :room_id OR user_id = :user_id) AND NOT is_held(room_id, user_id) LIMIT :limit)
 
 -- name: forget_files
--- The same of files, whose bytes are then removed.
+-- Deletes a batch of files that no other hold retains, and queues their content for deletion.
 WITH gone AS (
   DELETE FROM held_files WHERE file_id IN (
     SELECT file_id FROM held_files
@@ -40,7 +40,7 @@ WITH gone AS (
 INSERT INTO removed_files (file_id) SELECT file_id FROM gone ON CONFLICT DO NOTHING
 
 -- name: forget_hold
--- And the names that nothing held needs any more.
+-- Also deletes the user names that no held data needs any longer.
 WITH names_gone AS (
   DELETE FROM held_people p WHERE NOT EXISTS (SELECT FROM held_messages m WHERE m.user_id = p.user_id)
     AND NOT EXISTS (

@@ -1,4 +1,4 @@
--- Accounts at a company's provider that open accounts here.
+-- External identities that are linked to accounts for single sign-on.
 
 -- name: find_identity
 SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at, i.identity_id, i.room_ids, i.gave_admin
@@ -25,7 +25,7 @@ WHERE user_id = :user_id ORDER BY identity_id
 SELECT user_id FROM expected_identities WHERE provider = :provider AND (subject = :subject OR email = :email)
 
 -- name: take_expected
--- One that names the subject comes first. Of two who come at once, the second finds nothing.
+-- A match by subject takes precedence. The second of two concurrent sign-ins finds nothing.
 DELETE FROM expected_identities WHERE identity_id = (
   SELECT identity_id FROM expected_identities WHERE provider = :provider AND (subject = :subject OR email = :email)
   ORDER BY subject IS NULL LIMIT 1)
@@ -39,7 +39,7 @@ UPDATE identities SET last_used_at = :now, label = :label, room_ids = :room_ids:
 WHERE identity_id = :identity_id
 
 -- name: lock_ways_in
--- Of two who take away the last two ways at once, the second sees what the first left.
+-- If the last two sign-in methods are removed concurrently, the second removal sees the result of the first.
 SELECT user_id FROM users WHERE user_id = :user_id FOR NO KEY UPDATE
 
 -- name: count_ways_in

@@ -1,4 +1,4 @@
--- What comes from other chats.
+-- Imports from other chat systems.
 
 -- name: find_imported
 SELECT external_id, id FROM imported WHERE kind = :kind AND external_id = ANY (:external_ids::text[])
@@ -36,7 +36,7 @@ FROM d WHERE u.user_id = d.id
 SELECT EXISTS (SELECT FROM rooms WHERE last_seq > 0 AND room_id NOT IN (SELECT unnest(:room_ids::bigint[])))
 
 -- name: make_quiet_room
--- A pair that has a direct room keeps it.
+-- Inserts nothing if the two users already have a direct room.
 INSERT INTO rooms (room_id, room_type, name, name_key, search_key, direct_low, direct_high, members_count, created_at)
 VALUES (:room_id, :type, :name, :name_key, :search_key, :low, :high, 0, :now)
 ON CONFLICT (direct_low, direct_high) WHERE room_type = 'direct' DO NOTHING
@@ -45,7 +45,8 @@ ON CONFLICT (direct_low, direct_high) WHERE room_type = 'direct' DO NOTHING
 SELECT room_id FROM rooms WHERE room_type = 'direct' AND direct_low = :low AND direct_high = :high
 
 -- name: admit_writers
--- As people who left: nobody has the room before it is complete, and no phone rings.
+-- Adds the authors as former members, so that no user sees the room before it is complete and no notifications are
+-- sent.
 INSERT INTO room_members (room_id, user_id, role, joined_at, left_at)
 SELECT :room_id, d.user_id, 'member', :now, :now FROM unnest(:user_ids::bigint[]) AS d (user_id)
 ON CONFLICT (room_id, user_id) DO UPDATE SET left_at = excluded.left_at WHERE room_members.left_at IS NOT NULL
@@ -61,7 +62,7 @@ SELECT is_open FROM imported WHERE kind = 'room' AND id = :room_id
 SELECT EXISTS (SELECT FROM room_members WHERE room_id = :room_id AND left_at IS NULL)
 
 -- name: open_room
--- All of it has been read. Who was in it before stays as they are.
+-- Marks all messages as read. Current members are not changed.
 INSERT INTO room_members (room_id, user_id, role, joined_at, read_seq)
 SELECT r.room_id, d.user_id, CASE WHEN r.room_type = 'direct' THEN 'member' ELSE d.role END,
   coalesce(d.joined_at, r.created_at), r.last_seq
@@ -71,7 +72,7 @@ ON CONFLICT (room_id, user_id) DO UPDATE SET left_at = NULL, role = excluded.rol
 WHERE room_members.left_at IS NOT NULL
 
 -- name: join_room_of_import
--- Whoever left stays away.
+-- Users who have left are not added again.
 INSERT INTO room_members (room_id, user_id, role, joined_at, read_seq)
 SELECT r.room_id, d.user_id, 'member', r.created_at, r.last_seq
 FROM rooms r, unnest(:user_ids::bigint[]) AS d (user_id) WHERE r.room_id = :room_id
@@ -133,7 +134,7 @@ WHERE i.source_id = ANY (:source_ids::uuid[]) AND f.seq IS NOT NULL
 INSERT INTO imported_files (file_id, source_id) VALUES (:file_id, :source_id::uuid) ON CONFLICT DO NOTHING
 
 -- name: count_files_of_messages
--- Of those that are there still.
+-- Excludes deleted messages.
 SELECT m.seq, (SELECT count(*) FROM files f WHERE f.room_id = m.room_id AND f.seq = m.seq)
 FROM messages m WHERE m.room_id = :room_id AND m.seq = ANY (:seqs) AND m.message_type <> 'deleted'
 

@@ -1,13 +1,13 @@
--- Letters that are to be sent by e-mail.
+-- The queue of outgoing email.
 
 -- name: add_letter
--- Unless :most wait.
+-- Inserts nothing if :most emails are already queued.
 INSERT INTO letters (kind, typed, user_id, code_id, language, created_at, due_at)
 SELECT :kind, :typed, :user_id, :code_id, :language, :now, :now
 WHERE (SELECT count(*) FROM letters) < :most
 
 -- name: take_letter
--- The one that waits longest; it is left alone until :until, in case who takes it dies.
+-- Leases the email that has been due longest. It is due again at :until, in case the caller crashes.
 UPDATE letters l SET due_at = :until, attempts = l.attempts + 1
 FROM (SELECT letter_id FROM letters WHERE due_at <= :now ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED) d
 WHERE l.letter_id = d.letter_id
@@ -37,7 +37,8 @@ SELECT expires_at FROM email_usage WHERE user_id = :user_id AND kind = :kind AND
 INSERT INTO email_usage (user_id, kind, expires_at) SELECT :user_id, :kind, :expires_at FROM generate_series(1, :count)
 
 -- name: asked_to_join
--- An invitation from nobody, and the letter with it, which gives it its code: until then it has one that nothing is the hash of.
+-- Creates an invitation without an inviter and queues its email. The code is generated when the email is sent; until
+-- then the hash is a placeholder that no code matches.
 WITH invited AS (
   INSERT INTO codes (kind, hash, uses_left, email, created_at, expires_at)
   VALUES ('invite', 'none ' || gen_random_uuid(), 1, :email, :now, :expires_at) RETURNING code_id)
@@ -57,5 +58,5 @@ DELETE FROM letters WHERE letter_id = :letter_id
 UPDATE codes SET undeliverable = :reason WHERE code_id = :code_id
 
 -- name: language_of_user
--- Of what their device shows that was set up last.
+-- The language of the user's most recently registered push device.
 SELECT language FROM push_devices WHERE user_id = :user_id ORDER BY created_at DESC LIMIT 1

@@ -7,7 +7,7 @@ WHERE u.user_id = :user_id AND NOT u.deactivated AND m.room_id = :room_id AND m.
 FOR SHARE OF u, m
 
 -- name: insert_listener
--- From now on; unless the room has :most.
+-- The webhook starts at the room's current head. Inserts nothing if the room already has :most.
 INSERT INTO listeners (listener_id, room_id, url, secret, made_by, created_at, done_seq, done_rev, due_at)
 SELECT :listener_id, room_id, :url, :secret, :made_by, :now, last_seq, last_rev, :now FROM rooms
 WHERE room_id = :room_id AND (SELECT count(*) FROM listeners WHERE room_id = :room_id) < :most
@@ -21,7 +21,7 @@ FROM listeners l WHERE l.room_id = :room_id ORDER BY l.listener_id
 DELETE FROM listeners WHERE listener_id = :listener_id AND room_id = :room_id RETURNING url
 
 -- name: confirm_listener
--- An active one only changes its owner, and keeps its lease or backoff.
+-- An active webhook only changes its owner, and keeps its lease or backoff.
 UPDATE listeners SET made_by = :user_id, paused = NULL,
   due_at = CASE WHEN paused IS NULL THEN due_at ELSE :now END,
   resumed_at = CASE WHEN paused IS NULL THEN resumed_at ELSE :now END,
@@ -31,7 +31,7 @@ WHERE listener_id = :listener_id AND room_id = :room_id
 RETURNING url
 
 -- name: take_listener
--- Leases one that has pending events until :until. :room_owners and :rooms are pairs.
+-- Leases a webhook with pending events until :until. :room_owners and :rooms are parallel arrays.
 UPDATE listeners l SET due_at = :until FROM (
   SELECT n.listener_id FROM listeners n JOIN rooms r ON r.room_id = n.room_id
   WHERE n.due_at <= :now AND n.made_by <> ALL (:owners::bigint[])
@@ -51,7 +51,7 @@ UPDATE listeners SET due_at = :due_at WHERE listener_id = :listener_id AND due_a
 UPDATE listeners SET paused = 'gone', error = :error WHERE listener_id = :listener_id AND due_at = :lease
 
 -- name: advance_listener
--- Never backwards: a call can end after its lease.
+-- Never moves backward, because a delivery can finish after its lease has expired.
 UPDATE listeners SET done_seq = greatest(done_seq, :seq), done_rev = greatest(done_rev, :rev), attempts = 0, error = NULL
 WHERE listener_id = :listener_id
 

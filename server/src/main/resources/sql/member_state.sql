@@ -22,8 +22,9 @@ ORDER BY n.seq DESC
 SELECT FROM room_members WHERE room_id = :room_id AND user_id = :user_id FOR NO KEY UPDATE
 
 -- name: update_mentions
--- Marks :read_seqs as read, or everything if :read_all, and the mentions that the room shows from :unread_from on as unread. Raises
--- the floor to just below the oldest unread mention, which keeps seen_mentions short. The member's row is locked.
+-- Marks :read_seqs as read, or everything if :read_all, and marks the mentions in the main timeline from :unread_from
+-- on as unread. Raises the floor to just below the oldest unread mention, which keeps seen_mentions short. The member's
+-- row must be locked.
 WITH member AS (
   SELECT p.joined_at, coalesce(p.mention_floor, p.read_seq) AS floor, p.seen_mentions, r.last_seq
   FROM room_members p JOIN rooms r ON r.room_id = p.room_id WHERE p.room_id = :room_id AND p.user_id = :user_id

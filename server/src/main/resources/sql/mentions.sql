@@ -1,8 +1,8 @@
--- Where somebody is named.
+-- Mentions of users.
 
 -- name: mentions_of_user
--- Messages that name a user or everybody but their writer, in the user's rooms, newest first. What named everybody before the user
--- came named others. :before is the id of the last message of the page before, or the highest there is.
+-- Messages in the user's rooms that mention the user, newest first. Includes other users' mentions of all members,
+-- except those sent before the user joined. :before is the last message ID of the previous page, or the maximum value.
 SELECT n.room_id, n.message_id, n.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}
 FROM (
   (SELECT n.room_id, n.seq, n.message_id

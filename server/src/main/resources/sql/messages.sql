@@ -1,18 +1,18 @@
--- Messages, their places, and the removal of those of deleted rooms.
+-- Appending and reading messages, and deleting those of deleted rooms.
 
 -- name: lock_rooms
 -- Locks the rooms of a batch, lowest id first so that two batches cannot deadlock.
 SELECT room_id FROM rooms WHERE room_id = ANY (:locked_rooms) ORDER BY room_id FOR NO KEY UPDATE
 
 -- name: wait_hardly
--- Has the statements that follow fail when a room is held for longer.
+-- Makes the following statements fail if a room stays locked for longer.
 SET LOCAL lock_timeout = '50ms'
 
 -- name: append_messages
--- Makes messages of the drafts of a batch, but of those that are messages already and of those whose sender was not a
--- member. Their rooms are locked: each room's next seq is nobody else's until the commit. LIMIT keeps each question one
--- look-up in an index, whatever the planner believes about the size of the table. Answers the place of each draft that is a
--- message now, its seq, and whether it was one before.
+-- Stores the drafts of a batch as messages, except duplicates and drafts whose sender was not a member. The rooms must
+-- be locked, so that no other transaction can take their next seq before the commit. LIMIT keeps each subquery a single
+-- index lookup, regardless of the planner's estimate of the table size. Returns, for each draft that is now a message,
+-- its index in the batch, its seq and whether it is a duplicate.
 WITH draft AS (
   SELECT d.*, r.last_seq, known.seq AS known_seq
   FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :client_ids::uuid[], :accepted::timestamptz[], :message_ids::bigint[],
@@ -39,19 +39,19 @@ UNION ALL
 SELECT place, known_seq, true FROM draft WHERE known_seq IS NOT NULL
 
 -- name: commit
--- Ends the transaction on the same trip as its last write.
+-- Commits in the same round trip as the last write.
 COMMIT
 
 -- name: messages_at
--- Messages by their place, in their present state. LIMIT: as in append_messages.
+-- The current state of the messages at some positions. LIMIT: see append_messages.
 SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}
 FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)
 CROSS JOIN LATERAL (SELECT * FROM messages WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) m
 LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) c ON true
 
 -- name: messages_after
--- One row without a message when there is none: it says where the room stands. What messages are besides their text is
--- looked up only in rooms where some are.
+-- If there are no messages, returns one row without a message, which holds the room's head. Details are looked up only
+-- in rooms that have any.
 SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
        {details}, r.last_rev, r.last_seq
 FROM rooms r
@@ -61,7 +61,7 @@ LEFT JOIN LATERAL (
 WHERE r.room_id = :room_id ORDER BY m.seq
 
 -- name: messages_before
--- The newest messages below a seq, newest first. A room begins after what has expired.
+-- The newest messages below a seq, newest first. Expired messages are skipped.
 SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
        {details}, r.last_rev, r.last_seq
 FROM rooms r
@@ -72,7 +72,7 @@ LEFT JOIN LATERAL (
 WHERE r.room_id = :room_id ORDER BY m.seq DESC
 
 -- name: stored_messages
--- Which of some messages are stored. LIMIT: as in append_messages.
+-- Returns the given keys whose messages are stored. LIMIT: see append_messages.
 SELECT d.room_id, d.user_id, d.client_id
 FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :client_ids::uuid[]) AS d (room_id, user_id, client_id)
 CROSS JOIN LATERAL (
@@ -82,7 +82,8 @@ CROSS JOIN LATERAL (
 SELECT room_id, last_seq, last_rev FROM rooms WHERE room_id = ANY (:room_ids)
 
 -- name: next_deleted_room
--- A deleted room that no other server is at work on. Where messages lie elsewhere too, those who know that store remove them all.
+-- A deleted room that no other server is processing. If an external store is in use, returns nothing: the servers that
+-- are configured for that store delete all of the room's messages.
 SELECT room_id FROM deleted_rooms WHERE NOT EXISTS (SELECT FROM installation WHERE key = 'remote.used' AND value <> 'ended')
 ORDER BY deleted_at LIMIT 1 FOR UPDATE SKIP LOCKED
 

@@ -1,8 +1,8 @@
--- Notifications that are due or wait.
+-- Pending push notifications.
 
 -- name: push_candidates
--- Devices of members who want to hear of a room, with what decides which messages. :after_room, :after_user and
--- :after_device are those of the last row of the page before.
+-- The devices of members who have notifications enabled for a room, with the settings that determine which messages
+-- count. :after_room, :after_user and :after_device come from the last row of the previous page.
 SELECT * FROM (
   SELECT m.room_id, m.user_id, d.device_id, d.kind, u.username_key,
          CASE WHEN m.muted_until > :now THEN 'none'
@@ -20,7 +20,7 @@ WHERE notify <> 'none' AND (room_id, user_id, device_id) > (:after_room, :after_
 ORDER BY room_id, user_id, device_id LIMIT :limit
 
 -- name: newest_messages
--- The newest messages of several ranges, but for deleted and quiet ones, and the number of the range.
+-- The newest messages of several ranges, excluding deleted and silent ones, each with the ordinal of its range.
 SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}, d.number
 FROM unnest(:room_ids::bigint[], :after_seqs::bigint[], :to_seqs::bigint[]) WITH ORDINALITY AS d (room_id, after_seq, to_seq,
   number)
@@ -39,8 +39,8 @@ JOIN thread_followers f ON f.room_id = d.room_id AND f.thread_seq = d.thread_seq
 WHERE f.follows
 
 -- name: known_names
--- The numbers of names that mean somebody: user names of members, and 'all', which in a room with more than 500 others only its
--- admins may say.
+-- The ordinals of the names that resolve: usernames of members, and 'all', which only admins may use in a room with
+-- more than 500 other members.
 SELECT d.number
 FROM unnest(:room_ids::bigint[], :writer_ids::bigint[], :names::text[]) WITH ORDINALITY AS d (room_id, writer_id, name, number)
 WHERE EXISTS (
@@ -51,8 +51,8 @@ OR d.name = 'all' AND EXISTS (
   WHERE r.room_id = d.room_id AND (r.members_count <= 501 OR m.role <> 'member'))
 
 -- name: put_notices
--- A notice that waits tells of newer messages too; one that was told waits until its pause is over. What was decided before
--- is not decided again.
+-- A pending notification is extended to newer messages. One that was already sent stays due at the end of its cooldown.
+-- Messages that were already processed have no effect.
 INSERT INTO push_notices AS n (room_id, user_id, device_id, newest_seq, since, due_at)
 SELECT d.*, now() FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :device_ids::text[], :newest_seqs::bigint[],
   :since::timestamptz[]) AS d
@@ -61,8 +61,8 @@ ON CONFLICT (room_id, user_id, device_id) DO UPDATE SET newest_seq = excluded.ne
 WHERE n.newest_seq < excluded.newest_seq
 
 -- name: put_namings
--- To the devices of members whom edits named first, after one change of each room up to another. About messages after :decided_seqs it
--- is decided as they are now.
+-- Notifies the devices of members who were first mentioned by an edit in each room's range of revisions. Messages after
+-- :decided_seqs are skipped, because they will be processed in their current state.
 INSERT INTO push_notices AS n (room_id, user_id, device_id, newest_seq, told_seq, named_seq, since, due_at)
 SELECT DISTINCT ON (p.room_id, p.user_id, v.device_id) p.room_id, p.user_id, v.device_id, e.seq, e.seq, e.seq, :now::timestamptz, now()
 FROM unnest(:room_ids::bigint[], :decided_seqs::bigint[], :after_revs::bigint[], :to_revs::bigint[])
@@ -77,8 +77,9 @@ ORDER BY p.room_id, p.user_id, v.device_id, e.seq DESC
 ON CONFLICT (room_id, user_id, device_id) DO UPDATE SET named_seq = excluded.named_seq
 
 -- name: delete_told_notices
--- Notices whose pause is over and that have nothing new to tell. Those of rooms in which somebody's live device still has
--- time to show a message stay until that is decided: whoever was told at once would be told again.
+-- Deletes notifications whose cooldown has ended and that have no new messages. A row stays while its room's checkpoint
+-- is behind it, because a connected device still has time to show a message; otherwise a user who was notified
+-- immediately would be notified again.
 DELETE FROM push_notices n USING (
   SELECT room_id, user_id, device_id FROM push_notices t WHERE due_at <= :now AND newest_seq <= told_seq AND named_seq IS NULL
     AND NOT EXISTS (SELECT FROM followers f WHERE f.name = 'push' AND f.room_id = t.room_id AND f.seq < t.newest_seq)
@@ -86,7 +87,7 @@ DELETE FROM push_notices n USING (
 WHERE (n.room_id, n.user_id, n.device_id) = (d.room_id, d.user_id, d.device_id)
 
 -- name: take_due_notices
--- :until is when they are the caller's.
+-- :until is when the lease expires.
 WITH due AS (
   SELECT room_id, user_id, device_id FROM push_notices WHERE due_at <= :now AND (newest_seq > told_seq OR named_seq IS NOT NULL)
   ORDER BY due_at LIMIT :limit FOR UPDATE SKIP LOCKED)
@@ -96,8 +97,8 @@ RETURNING n.room_id, n.user_id, n.device_id,
   coalesce((SELECT kind FROM push_devices d WHERE d.user_id = n.user_id AND d.device_id = n.device_id), 'log')
 
 -- name: find_notices
--- All that is needed to look once more at notices and to send them; whoever is not to be told any more is left out. :until
--- is when they are the caller's.
+-- Loads the data to recheck and send leased notifications. Omits users who should no longer be notified. :until
+-- identifies the lease.
 SELECT * FROM (
   SELECT n.room_id, n.user_id, n.device_id, n.due_at, d.kind, d.address, d.public_key, d.secret, d.language,
          r.room_type = 'direct' AS direct, r.name, u.username_key,
@@ -117,8 +118,8 @@ SELECT * FROM (
 ) c WHERE notify <> 'none'
 
 -- name: settle_notices
--- Gives notices back, unless others have them by now. :until is when they were the caller's; a :told_seqs of -1 means
--- whatever there is, and :attempts of -1 as many as before.
+-- Releases leases, unless another server has acquired them since. :until identifies the lease. In :told_seqs, -1 means
+-- all messages; in :attempts, -1 means unchanged.
 UPDATE push_notices n SET
   told_seq = CASE WHEN d.told_seq < 0 THEN n.newest_seq ELSE greatest(n.told_seq, d.told_seq) END, due_at = d.due_at,
   attempts = CASE WHEN d.attempts < 0 THEN n.attempts ELSE d.attempts END,
@@ -130,8 +131,8 @@ FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :device_ids::text[], :unti
 WHERE (n.room_id, n.user_id, n.device_id) = (d.room_id, d.user_id, d.device_id) AND n.due_at = d.until
 
 -- name: unread_of_users
--- How much people have not read in rooms that they want to hear all of: in the 50 last active ones, of the 100 newest
--- messages of each. Messages before :not_before are no news.
+-- Unread counts in rooms where the user is notified of all messages: the 50 most recently active rooms, and the 100
+-- newest messages of each. Messages before :not_before are not counted.
 SELECT u.user_id, m.room_id, n.messages
 FROM unnest(:user_ids::bigint[]) AS u (user_id)
 CROSS JOIN LATERAL (

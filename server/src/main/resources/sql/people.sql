@@ -1,8 +1,8 @@
--- People, as administrators look after them.
+-- User administration.
 
 -- name: list_people
--- By any part of a name or an address, as it was typed or, for names, folded; the newest first. :before is the id of the last one
--- of the page before, or the highest. Programs are found by name only.
+-- Matches any part of a name or email address as typed, or of a folded name. Newest first. :before is the last ID of
+-- the previous page, or the maximum value. Bots are returned only by a search.
 SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at, u.email, u.deactivated,
   (SELECT max(greatest(f.created_at, (SELECT max(t.used_at) FROM refresh_tokens t WHERE t.family_id = f.family_id)))
    FROM refresh_families f WHERE f.user_id = u.user_id) AS last_used_at, u.is_bot
@@ -13,7 +13,7 @@ WHERE u.user_id < :before AND NOT u.former AND (NOT u.is_bot OR :part <> '')
 ORDER BY u.user_id DESC LIMIT :limit
 
 -- name: known_addresses
--- Those of people and then those that are invited; whoever is both has an account, which comes last.
+-- Addresses that have an invitation or an account. If an address has both, the account row comes last and wins.
 SELECT lower(c.email), false FROM codes c
 WHERE c.kind = 'invite' AND c.expires_at > :now AND c.uses_left > 0 AND c.undeliverable IS NULL AND c.user_id IS NOT NULL
   AND lower(c.email) = ANY (:emails)
@@ -22,7 +22,7 @@ SELECT lower(email), true FROM users WHERE lower(email) = ANY (:emails) AND NOT 
 ORDER BY 2
 
 -- name: lock_admins
--- In one order, so that two who give up their rights at once wait for each other: the second sees what the first left.
+-- Locks in a fixed order, so that two concurrent demotions are serialized and the second sees the result of the first.
 SELECT user_id FROM users WHERE is_admin AND NOT deactivated ORDER BY user_id FOR NO KEY UPDATE
 
 -- name: lock_person
@@ -38,7 +38,7 @@ UPDATE users SET email = :email, is_admin = :is_admin, deactivated = :deactivate
 WHERE user_id = :user_id
 
 -- name: standings_since
--- A full load also returns every bot, because access tokens of earlier releases do not say that their user is one.
+-- A full load also returns every bot, because access tokens of earlier releases do not identify their user as a bot.
 SELECT u.user_id, u.deactivated, u.is_admin, b.rights, u.standing_at, u.is_bot, u.credential_epoch, u.kept_credential
 FROM users u LEFT JOIN bots b ON b.user_id = u.user_id WHERE u.standing_at >= :time
 UNION ALL
@@ -49,19 +49,20 @@ FROM bots b JOIN users u ON u.user_id = b.user_id WHERE :time::timestamptz <= 'e
 SELECT former FROM users WHERE user_id = :user_id FOR UPDATE
 
 -- name: rooms_to_leave
--- A direct room stays as it is: its other one still has what was said there.
+-- Direct rooms are kept, so that the other user still has the conversation.
 SELECT r.room_id FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 WHERE m.user_id = :user_id AND m.left_at IS NULL AND r.room_type <> 'direct' ORDER BY r.room_id
 
 -- name: forget_person
--- What is left is an id that messages can point to. Its keys lie behind all that can be looked for: no name ends the range of
--- prefixes, and none can be typed like them.
+-- Leaves only an ID that messages can reference. The keys sort after every searchable value, so no prefix range
+-- includes them and no input matches them.
 UPDATE users SET username = '', username_key = chr(1114111) || user_id, display_name = '—', display_key = chr(1114111),
   search_key = NULL, password_hash = NULL, email = NULL, is_admin = false, deactivated = true, former = true
 WHERE user_id = :user_id
 
 -- name: forget_traces
--- Where they signed in from, what they wanted to hear of, what they kept, and what the audit log knows of them besides what they did.
+-- Deletes the user's sessions, notification preferences, saved data, and the personal details in the audit log other
+-- than the user's actions.
 WITH sign_ins_gone AS (DELETE FROM refresh_families WHERE user_id = :user_id),
   identities_gone AS (DELETE FROM identities WHERE user_id = :user_id),
   expected_gone AS (DELETE FROM expected_identities WHERE user_id = :user_id),
@@ -81,7 +82,7 @@ UPDATE audit_log SET address = '' WHERE user_id = :user_id
 SELECT room_id FROM room_members WHERE user_id = :user_id ORDER BY room_id
 
 -- name: some_messages
--- Of a person in a room, but for deleted ones.
+-- A batch of a user's messages in a room, excluding deleted ones.
 SELECT seq FROM messages WHERE room_id = :room_id AND user_id = :user_id AND message_type <> 'deleted' LIMIT :limit
 
 -- name: delete_old_codes

@@ -1,7 +1,7 @@
--- What people tell of themselves.
+-- User profiles and avatars.
 
 -- name: profiles_of_users
--- Without a status that is over.
+-- Omits expired statuses.
 SELECT u.user_id, p.reading, p.work_days, p.work_from, p.work_to, p.time_zone, p.picture_id,
   s.status_emoji, s.status_text, s.status_until, u.is_bot, u.deactivated AND NOT u.former
 FROM users u
@@ -11,7 +11,7 @@ LEFT JOIN LATERAL (SELECT p.status_emoji, p.status_text, p.status_until WHERE p.
 WHERE u.user_id = ANY (:user_ids) AND (u.is_bot OR u.deactivated OR p.user_id IS NOT NULL)
 
 -- name: lock_profile
--- The user's row stands for it, as it may not be there yet.
+-- Locks the user's row, because the profile row may not exist yet.
 SELECT user_id FROM users WHERE user_id = :user_id AND NOT former FOR NO KEY UPDATE
 
 -- name: write_profile
@@ -38,5 +38,5 @@ SELECT CASE WHEN :large THEN large ELSE small END FROM pictures WHERE picture_id
 UPDATE profiles SET status_emoji = NULL, status_text = NULL, status_until = NULL WHERE status_until <= now()
 
 -- name: shown_lately
--- Whose name or profile changed in the last so many milliseconds, by the database's clock.
+-- Users whose name or profile changed in the last :millis milliseconds, by the database's clock.
 SELECT user_id, shown_at FROM users WHERE shown_at >= clock_timestamp() - :millis * interval '1 ms' ORDER BY shown_at LIMIT :limit

@@ -1,14 +1,17 @@
--- Messages that lie in the remote store: appending, reading, and removing them there. Their ways in and out are in remote_moves.sql.
+-- Appending, reading and deleting messages when an external message store is in use. The statements that move messages
+-- between the stores are in remote_moves.sql.
 
 -- name: begin_epoch
--- Numbers grow with it whatever a crash or a backup took back. Milliseconds since 2026: many sessions that begin at once are not far
--- ahead of the clock then, and numbers stay behind microseconds since 1970, which some stores want.
+-- The epoch keeps write numbers increasing even after a crash or a restore from backup. It counts milliseconds since
+-- 2026, so many sessions that start at once do not get far ahead of the clock, and write numbers stay below
+-- microseconds since 1970, which some stores require.
 INSERT INTO installation (key, value) VALUES ('remote.epoch', floor(extract(epoch FROM now()) * 1000 - 1767225600000)::bigint::text)
 ON CONFLICT (key) DO UPDATE SET value = greatest(installation.value::bigint + 1, excluded.value::bigint)::text
 
 -- name: note_use
--- From now on some messages lie elsewhere: who does not know that store leaves them alone. Unless they are, or were, brought back
--- ('back', 'ended'): then a server that was not told goes on without that store, until its use begins anew.
+-- Records that messages are in an external store, so that servers without that store leave them alone. Has no effect
+-- while or after they are moved back ('back', 'ended'): a server that still has the old setting then runs without the
+-- store until its use is started again.
 INSERT INTO installation (key, value) VALUES ('remote.used', 'true') ON CONFLICT DO NOTHING
 
 -- name: is_used
@@ -18,13 +21,14 @@ SELECT EXISTS (SELECT FROM installation WHERE key = 'remote.used' AND value <> '
 SELECT next_remote_write()
 
 -- name: append_number
--- With whether new messages go to the other store. After the locks: whoever has these is waited for when that ends.
+-- Also returns whether new messages go to the external store. Runs after the room locks, because a migration back to
+-- the database waits for transactions that hold them.
 SELECT next_remote_write(), EXISTS (SELECT FROM installation WHERE key = 'remote.used' AND value = 'true')
 
 -- name: parts_of_rooms
--- What lies here of parts of rooms. A part is so many places after one seq and up to another: the first ones, or the last ones, which
--- begin after what has expired. One row without a message for a part that has none here: it says where the part begins and ends,
--- and where its room stands.
+-- The local messages of room ranges. A range is a number of positions after one seq, up to and including another: the
+-- first ones, or the last ones, excluding expired messages. A range without local messages yields one row without a
+-- message, which holds the range's bounds and the room's head.
 SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
        {details}, r.last_rev, r.last_seq, d.number, p.after_seq, p.up_to
 FROM unnest(:room_ids::bigint[], :after_seqs::bigint[], :up_to::bigint[], :sizes::bigint[], :are_last::boolean[]) WITH ORDINALITY
@@ -40,7 +44,8 @@ LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = d.room_id AND s
 ORDER BY d.number, m.seq
 
 -- name: reactions_here
--- To those of some messages that are here; one row without a reaction for a message that has none.
+-- The reactions to the given messages that are in the database. A message without reactions yields one row without a
+-- reaction.
 SELECT d.room_id, d.seq, r.user_id, r.reaction, r.rev, r.is_on FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)
 CROSS JOIN LATERAL (SELECT FROM messages WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) m
 LEFT JOIN LATERAL (
@@ -51,14 +56,14 @@ LEFT JOIN LATERAL (
 SELECT room_id, remote_rev FROM rooms WHERE room_id = ANY (:room_ids)
 
 -- name: changes_here
--- One row without a change when there is none: it says where the room stands.
+-- If there are no changes, returns one row without a change, which holds the room's head.
 SELECT c.rev, c.seq, r.last_seq, r.last_rev, r.remote_rev FROM rooms r
 LEFT JOIN message_changes c ON c.room_id = r.room_id AND c.rev > :after_rev AND c.rev <= :to_rev
 WHERE r.room_id = :room_id
 
 -- name: draft_states
--- In the order of the drafts, which is that of their messages: where the room of each ends, the message that it is already if that
--- lies here, and whether its sender may send it. LIMIT: as in append_messages.
+-- For each draft, in batch order, which is also message order: its room's last seq, the seq of its existing message if
+-- that is in the database, and whether its sender may send it. LIMIT: see append_messages.
 SELECT d.place, r.last_seq, known.seq, coalesce(m.is_in, false)
 FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :client_ids::uuid[], :accepted::timestamptz[]) WITH ORDINALITY
   AS d (room_id, user_id, client_id, accepted_at, place)
@@ -71,7 +76,8 @@ LEFT JOIN LATERAL (
 ORDER BY d.place
 
 -- name: advance_rooms
--- Ends rooms after their new messages; the first of these is the oldest that is left where all before it expired.
+-- Advances the rooms' heads past their new messages. If all earlier messages have expired, the first new message
+-- becomes the oldest.
 UPDATE rooms r SET last_seq = d.seq, last_message_at = d.newest_at,
   oldest_at = CASE WHEN r.expired_seq = r.last_seq THEN d.oldest_at ELSE r.oldest_at END
 FROM unnest(:advanced_rooms::bigint[], :last_seqs::bigint[], :oldest::timestamptz[], :newest::timestamptz[])
@@ -79,11 +85,12 @@ FROM unnest(:advanced_rooms::bigint[], :last_seqs::bigint[], :oldest::timestampt
 WHERE r.room_id = d.room_id
 
 -- name: ends_of_rooms
--- The last place of each, and a number for writes to it. The rooms are locked.
+-- The last seq of each room and a write number for it. The rooms must be locked.
 SELECT room_id, last_seq, next_remote_write() FROM rooms WHERE room_id = ANY (:room_ids)
 
 -- name: unread_rooms
--- As in unread_of_users: where people have something to read that they want to hear of, and since when it is news.
+-- As in count_unread: the rooms with unread messages that each user is notified of, and the time from which messages
+-- count.
 SELECT u.user_id, m.room_id, m.read_seq, greatest(m.joined_at, :not_before::timestamptz)
 FROM unnest(:user_ids::bigint[]) AS u (user_id)
 CROSS JOIN LATERAL (
@@ -104,12 +111,13 @@ SELECT m.room_id, m.seq FROM messages m JOIN room_members p ON p.room_id = m.roo
 WHERE m.message_id = :message_id
 
 -- name: rooms_with_messages
--- Of a user, newest activity first.
+-- A user's rooms that have messages, most recently active first.
 SELECT r.room_id, r.last_seq FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 WHERE m.user_id = :user_id AND m.left_at IS NULL AND r.last_seq > 0 ORDER BY r.last_message_at DESC, r.room_id DESC
 
 -- name: expiry_of_room
--- Up to where it expired, and after how many days the rest does; 0 is for good. :days is what holds for rooms without a rule.
+-- The last expired seq and the retention period in days; 0 means forever. :days is the default for rooms without their
+-- own period.
 SELECT r.expired_seq, coalesce(t.days, :days::integer) FROM rooms r LEFT JOIN room_retention t ON t.room_id = r.room_id
 WHERE r.room_id = :room_id
 
@@ -117,11 +125,11 @@ WHERE r.room_id = :room_id
 UPDATE rooms SET oldest_at = :oldest_at WHERE room_id = :room_id AND oldest_at IS DISTINCT FROM :oldest_at
 
 -- name: left_announcements
--- Rooms in which a move was announced some time ago, and has not happened.
+-- Rooms in which a move was announced some time ago but did not complete.
 SELECT DISTINCT room_id FROM remote_erasures WHERE number IS NULL AND since < now() - interval '5 seconds' LIMIT :limit
 
 -- name: number_announcements
--- Those of messages that are still here become erasures. The rooms are locked.
+-- Turns the announcements of messages that are still in the database into erasures. The rooms must be locked.
 WITH void AS (
   DELETE FROM remote_erasures e WHERE e.room_id = ANY (:room_ids) AND e.number IS NULL
     AND NOT EXISTS (SELECT FROM messages m WHERE m.room_id = e.room_id AND m.seq = e.seq))
@@ -134,12 +142,12 @@ DELETE FROM remote_erasures WHERE (room_id, seq) IN (
 RETURNING room_id, seq, number
 
 -- name: next_deleted_room
--- One that no other server is at work on.
+-- A deleted room that no other server is processing.
 SELECT room_id, coalesce(last_seq, 0), coalesce(last_rev, 0), held_seq, EXISTS (SELECT FROM legal_holds WHERE released_at IS NULL)
 FROM deleted_rooms ORDER BY deleted_at LIMIT 1 FOR UPDATE SKIP LOCKED
 
 -- name: hold_removed
--- What a legal hold keeps of a deleted room, as the trigger does with what lies here.
+-- Preserves the held messages of a deleted room, as the trigger does for local messages.
 WITH looked_at AS (UPDATE deleted_rooms SET held_seq = :held_seq WHERE room_id = :room_id)
 INSERT INTO held_messages (room_id, seq, message_id, user_id, message_type, content, accepted_at)
 SELECT room_id, seq, message_id, user_id, message_type, content, accepted_at
@@ -150,7 +158,7 @@ WHERE message_type <> 'deleted' AND is_held(room_id, user_id)
   AND NOT EXISTS (SELECT FROM messages m WHERE m.room_id = d.room_id AND m.seq = d.seq)
 
 -- name: forget_imported
--- What else is kept of messages of a deleted room, and went with the others by triggers.
+-- The remaining data about a deleted room's messages. For local messages, triggers delete it.
 DELETE FROM imported_messages WHERE room_id = :room_id AND client_id IN (
   SELECT client_id FROM imported_messages WHERE room_id = :room_id LIMIT :limit)
 

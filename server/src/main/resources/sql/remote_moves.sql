@@ -1,7 +1,7 @@
--- How messages come out of the remote store and into this database, and go back.
+-- Moves messages between the external store and the database.
 
 -- name: absent
--- Those of some messages, and of those that begin their threads, that are not here.
+-- The given messages, and the root messages of their threads, that are not in the database.
 WITH d AS (SELECT * FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq))
 SELECT w.room_id, w.seq FROM (
   SELECT room_id, seq FROM d
@@ -13,7 +13,7 @@ LEFT JOIN LATERAL (SELECT seq FROM messages WHERE room_id = w.room_id AND seq = 
 WHERE w.seq BETWEEN 1 AND r.last_seq AND m.seq IS NULL
 
 -- name: store_rows
--- Messages that are here from now on. What their places hold there is to be erased.
+-- Inserts messages into the database and queues their positions for erasure in the external store.
 WITH d AS (
   SELECT * FROM unnest(:room_ids::bigint[], :seqs::bigint[], :message_ids::bigint[], :user_ids::bigint[], :client_ids::uuid[],
                        :types::text[], :contents::text[], :accepted::timestamptz[])
@@ -25,7 +25,7 @@ WITH d AS (
 INSERT INTO messages (room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at) SELECT * FROM d
 
 -- name: store_details
--- Unless the row has stayed here, as delete_details has it.
+-- Keeps a row that delete_details retained.
 INSERT INTO message_changes (room_id, seq, rev, edited_at, deleted, reactions, quote_seq, mentions, buttons)
 SELECT room_id, seq, nullif(rev, 0), edited_at, deleted, reactions, quote_seq, mentions::bigint[], buttons::jsonb
 FROM unnest(:room_ids::bigint[], :seqs::bigint[], :revs::bigint[], :edited::timestamptz[], :deleted::boolean[], :summaries::jsonb[],
@@ -38,7 +38,8 @@ INSERT INTO remote_departures (room_id, seq) SELECT * FROM unnest(:room_ids::big
 ON CONFLICT DO NOTHING
 
 -- name: take_due
--- Messages that have been here for :stay milliseconds. Should they fail to move, they are due again after as many.
+-- Messages that have been in the database for :stay milliseconds. If they fail to move, they are due again after the
+-- same time.
 UPDATE remote_departures SET since = now() WHERE (room_id, seq) IN (
   SELECT room_id, seq FROM remote_departures WHERE since <= now() - :stay * interval '1 millisecond'
     AND EXISTS (SELECT FROM installation WHERE key = 'remote.used' AND value = 'true')
@@ -46,7 +47,7 @@ UPDATE remote_departures SET since = now() WHERE (room_id, seq) IN (
 RETURNING room_id, seq
 
 -- name: announce
--- Waits for whoever is just erasing these places.
+-- Waits for any transaction that is erasing these positions.
 INSERT INTO remote_erasures (room_id, seq)
 SELECT d.room_id, d.seq FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)
 CROSS JOIN LATERAL (SELECT FROM movable_messages WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) m
@@ -57,8 +58,8 @@ ON CONFLICT (room_id, seq) DO UPDATE SET number = NULL
 SELECT EXISTS (SELECT FROM installation WHERE key = 'remote.used' AND value = 'true')
 
 -- name: take_announced
--- Those of the messages that may go and are announced still, which they are no more. To the millisecond: that store keeps no more, and
--- nobody is told more.
+-- Returns the messages that may move and are still announced, and removes their announcements. Timestamps are truncated
+-- to milliseconds, the precision of the external store and of the API.
 WITH m AS MATERIALIZED (
   SELECT m.* FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)
   CROSS JOIN LATERAL (SELECT * FROM movable_messages WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) m
@@ -71,11 +72,11 @@ FROM taken m LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = m.
 ORDER BY m.room_id, m.seq
 
 -- name: begin_move
--- Until the transaction ends, triggers know that what goes here is not gone.
+-- Signals to triggers, until the transaction ends, that deleted rows are being moved and not removed.
 SELECT set_config('kodama.moving', 'on', true)
 
 -- name: note_moved
--- A room knows up to which rev changes may lie there, and when its oldest message was accepted.
+-- Records each room's highest rev in the external store and the timestamp of its oldest message.
 UPDATE rooms r SET remote_rev = greatest(r.remote_rev, x.rev),
   oldest_at = coalesce((SELECT accepted_at FROM messages WHERE room_id = r.room_id AND seq = r.expired_seq + 1), r.oldest_at)
 FROM (
@@ -90,7 +91,7 @@ CROSS JOIN LATERAL (SELECT user_id, accepted_at FROM messages WHERE room_id = d.
 WHERE c.room_id = d.room_id AND c.seq = d.seq AND c.sent_by IS NULL AND (c.thread_seq IS NOT NULL OR c.files IS NOT NULL)
 
 -- name: delete_details
--- But for the rows by which threads, lists of files and unread counts find or count a message.
+-- Retains the rows that threads, file lists and unread counts need to find or count a message.
 DELETE FROM message_changes c USING unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)
 CROSS JOIN LATERAL (SELECT expired_seq FROM rooms WHERE room_id = d.room_id LIMIT 1) r
 WHERE c.room_id = d.room_id AND c.seq = d.seq AND num_nonnulls(c.thread_seq, c.replies, c.files, c.skipped, c.shown_seq) = 0
@@ -103,7 +104,8 @@ WITH d AS (SELECT * FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room
 DELETE FROM messages m USING d WHERE m.room_id = d.room_id AND m.seq = d.seq
 
 -- name: put_off
--- Of messages that did not move: what is not here any more is not expected, and what has to stay is looked at again in a day.
+-- Handles messages that did not move: unschedules those that are no longer in the database, and rechecks those that
+-- must stay after a day.
 WITH d AS (
   SELECT d.room_id, d.seq,
     EXISTS (SELECT FROM messages m JOIN rooms r ON r.room_id = m.room_id WHERE m.room_id = d.room_id AND m.seq = d.seq) AS is_here,
@@ -125,19 +127,19 @@ UPDATE installation SET value = 'back' WHERE key = 'remote.used' AND value = 'tr
 SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint
 
 -- name: are_all_over
--- Whether no transaction before that one still runs. Those that wrote nothing do not count.
+-- Whether all transactions before this one have finished. Transactions that have not written anything are ignored.
 SELECT pg_snapshot_xmin(pg_current_snapshot())::text::bigint >= :transaction
 
 -- name: next_row
 SELECT room_id, seq FROM messages WHERE (room_id, seq) > (:room_id, :seq) ORDER BY room_id, seq LIMIT 1
 
 -- name: unexpected_rows
--- Messages here that no server is going to move.
+-- Local messages that no server is scheduled to move.
 SELECT m.seq FROM messages m WHERE m.room_id = :room_id AND m.seq BETWEEN :from_seq AND :to_seq
   AND NOT EXISTS (SELECT FROM remote_departures x WHERE x.room_id = m.room_id AND x.seq = m.seq)
 
 -- name: next_place
--- Of any message, wherever it lies, and where its room ends.
+-- The next position of a message in either store, and its room's last seq.
 SELECT room_id, CASE WHEN room_id = :room_id THEN :seq::bigint ELSE 0 END + 1, last_seq FROM rooms
 WHERE room_id >= :room_id AND last_seq > CASE WHEN room_id = :room_id THEN :seq::bigint ELSE 0 END ORDER BY room_id LIMIT 1
 
@@ -148,19 +150,19 @@ SELECT seq FROM messages WHERE room_id = :room_id AND seq BETWEEN :from_seq AND 
 SELECT least(oldest_at, created_at) FROM rooms WHERE room_id = :room_id
 
 -- name: mark_deleted
--- Placeholders of messages that were deleted before they were lost.
+-- Marks the placeholders of messages that were deleted before they were lost.
 UPDATE messages m SET message_type = 'deleted' FROM message_changes c
 WHERE m.room_id = :room_id AND m.seq = ANY (:seqs) AND c.room_id = m.room_id AND c.seq = m.seq AND c.deleted
 
 -- name: left_here
--- How many messages are to be moved there; about as many when they are many.
+-- The number of messages to move to the external store. Large numbers are estimates.
 SELECT CASE WHEN reltuples < 100000 THEN (SELECT count(*) FROM movable_messages m
     WHERE NOT EXISTS (SELECT FROM remote_departures x WHERE x.room_id = m.room_id AND x.seq = m.seq))
   ELSE greatest(0, reltuples - (SELECT reltuples FROM pg_class WHERE oid = 'remote_departures'::regclass))::bigint END
 FROM pg_class WHERE oid = 'messages'::regclass
 
 -- name: left_there
--- The same of those that lie there.
+-- The number of messages to move back to the database. Large numbers are estimates.
 SELECT greatest(0, (SELECT coalesce(sum(last_seq), 0) FROM rooms) - CASE WHEN reltuples < 100000
     THEN (SELECT count(*) FROM messages m WHERE EXISTS (SELECT FROM rooms r WHERE r.room_id = m.room_id)) ELSE reltuples::bigint END)::bigint
 FROM pg_class WHERE oid = 'messages'::regclass

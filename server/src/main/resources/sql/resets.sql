@@ -1,4 +1,4 @@
--- Codes with which somebody chooses a new password.
+-- Password reset codes.
 
 -- name: insert_reset
 INSERT INTO codes (kind, hash, user_id, uses_left, created_at, expires_at, issuer)
@@ -9,7 +9,7 @@ SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at, c.issuer
 WHERE c.hash = :hash AND c.kind = 'reset' AND c.expires_at > :now AND NOT u.deactivated
 
 -- name: take_reset
--- Of two who use it at once, the second finds nothing.
+-- The second of two concurrent uses finds nothing.
 DELETE FROM codes c USING users u
 WHERE c.hash = :hash AND c.kind = 'reset' AND c.expires_at > :now AND u.user_id = c.user_id AND NOT u.deactivated
 RETURNING u.user_id, u.username, u.display_name, u.is_admin, u.created_at, c.issuer

@@ -1,4 +1,4 @@
--- How long messages are kept. :days is what holds for rooms without a rule of their own; 0 is for good.
+-- Message retention. :days is the default for rooms without their own period; 0 means forever.
 
 -- name: rule_of_room
 SELECT days FROM room_retention WHERE room_id = :room_id
@@ -11,8 +11,8 @@ ON CONFLICT (room_id) DO UPDATE SET days = excluded.days
 DELETE FROM room_retention WHERE room_id = :room_id
 
 -- name: overdue_rooms
--- Rooms whose oldest message should be gone, with the moment since when; the longest overdue first. Where that lies
--- elsewhere (V39), its room says when it was accepted.
+-- Rooms whose oldest message has expired, with the time of expiry, longest overdue first. If that message is in the
+-- external store (V39), the room's row has its timestamp.
 SELECT r.room_id, oldest.accepted_at + r.days * interval '24 hours' AS since
 FROM (
   SELECT r.room_id, r.expired_seq, r.oldest_at, t.days FROM room_retention t JOIN rooms r ON r.room_id = t.room_id WHERE t.days > 0
@@ -27,11 +27,11 @@ WHERE oldest.accepted_at < :now::timestamptz - r.days * interval '24 hours'
 ORDER BY since LIMIT :limit
 
 -- name: take_turn
--- Until the transaction ends; answers whether no other server has it.
+-- Holds the lock until the transaction ends. Returns false if another server has it.
 SELECT pg_try_advisory_xact_lock(7205759403792793622)
 
 -- name: oldest_messages
--- The oldest messages of a room that are left, and whether the time of each is over.
+-- The oldest remaining messages of a room, and whether each has expired.
 SELECT m.seq, m.user_id, m.message_type = 'deleted', r.days > 0 AND m.accepted_at < :now::timestamptz - r.days * interval '24 hours'
 FROM (
   SELECT r.room_id, r.expired_seq, coalesce(t.days, :days::integer) AS days
@@ -41,7 +41,7 @@ CROSS JOIN LATERAL (SELECT * FROM messages WHERE room_id = r.room_id AND seq > r
 ORDER BY m.seq
 
 -- name: pass_messages
--- Whoever kept them for later has nothing left of them.
+-- Also removes the expired messages from users' saved messages.
 WITH saved_gone AS (
   DELETE FROM saved_messages USING (SELECT expired_seq FROM rooms WHERE room_id = :room_id) r
   WHERE room_id = :room_id AND seq > r.expired_seq AND seq <= :seq)

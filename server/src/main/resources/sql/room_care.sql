@@ -1,8 +1,8 @@
--- Channels and groups, as owners and administrators look after them.
+-- Administration of channels and groups.
 
 -- name: list_rooms
--- With a folded text in their name, or all for an empty one, the newest first. :before is the id of the last one of the page before,
--- or the highest.
+-- Rooms whose name contains a folded text, or all rooms for an empty text, newest first. :before is the last ID of the
+-- previous page, or the maximum value.
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,
   r.last_message_at, r.archived_at, u.user_id, u.username, u.display_name, u.is_admin, u.created_at, u.deactivated,
   coalesce(f.files, 0), coalesce(f.bytes, 0)
@@ -17,7 +17,7 @@ WHERE r.room_id < :before AND r.room_type <> 'direct'
 ORDER BY r.room_id DESC LIMIT :limit
 
 -- name: largest_rooms
--- The same, those first whose files take most room; :before_bytes is how much the last one of the page before has.
+-- Like list_rooms, but by storage usage, descending. :before_bytes is the usage of the last room of the previous page.
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,
   r.last_message_at, r.archived_at, u.user_id, u.username, u.display_name, u.is_admin, u.created_at, u.deactivated,
   coalesce(f.files, 0), coalesce(f.bytes, 0)
@@ -42,7 +42,7 @@ LEFT JOIN file_figures f ON f.kind = 'room' AND f.id = r.room_id
 WHERE r.room_id = :room_id AND r.room_type <> 'direct'
 
 -- name: successors
--- Members but for the owner, with a folded text in their names.
+-- Members other than the owner whose names contain a folded text.
 SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at
 FROM room_members m JOIN users u ON u.user_id = m.user_id
 WHERE m.room_id = :room_id AND m.left_at IS NULL AND m.role <> 'owner' AND NOT u.deactivated AND NOT u.is_bot
@@ -50,12 +50,12 @@ WHERE m.room_id = :room_id AND m.left_at IS NULL AND m.role <> 'owner' AND NOT u
 ORDER BY (m.role = 'admin') DESC, m.joined_at, m.user_id LIMIT :limit
 
 -- name: is_left
--- Whether somebody who could own the room is in it.
+-- Whether the room has a member who could own it.
 SELECT EXISTS (SELECT FROM room_members m JOIN users u ON u.user_id = m.user_id
   WHERE m.room_id = :room_id AND m.left_at IS NULL AND NOT u.deactivated AND NOT u.is_bot)
 
 -- name: heir
--- Whether an active user is in this room, owns it, and is a bot.
+-- Whether an active user is a member of the room, owns it, and is a bot.
 SELECT m.user_id IS NOT NULL, coalesce(m.role = 'owner', false), u.is_bot
 FROM users u LEFT JOIN room_members m ON m.room_id = :room_id AND m.user_id = u.user_id AND m.left_at IS NULL
 WHERE u.user_id = :user_id AND NOT u.deactivated AND NOT u.former
@@ -67,7 +67,7 @@ UPDATE room_members SET role = 'admin' WHERE room_id = :room_id AND role = 'owne
 UPDATE room_members SET role = 'owner' WHERE room_id = :room_id AND user_id = :user_id
 
 -- name: archive_room
--- Unless it is so already.
+-- Changes nothing if the room is already in that state.
 UPDATE rooms SET archived_at = CASE WHEN :archived THEN :now::timestamptz END
 WHERE room_id = :room_id AND room_type <> 'direct' AND (archived_at IS NOT NULL) <> :archived
 RETURNING coalesce(name, '')

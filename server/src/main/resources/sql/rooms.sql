@@ -11,10 +11,9 @@ FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 WHERE m.room_id = :room_id AND m.user_id = :user_id AND m.left_at IS NULL
 
 -- name: rooms_of_user
--- A page of a user's rooms, newest activity first, with the newest message that the room shows and the other one of
--- a direct room.
--- :before_activity and :before_room are those of the last row of the page before, or infinity and the highest id. :part is a
--- folded text that stands in the room's name, or in a name of a direct room's other one; null for all rooms.
+-- A page of a user's rooms, most recently active first, with the newest message of the main timeline and the peer of a
+-- direct room. :before_activity and :before_room come from the last row of the previous page, or are infinity and the
+-- maximum ID. :part is a folded text to find in the room's name or in a name of the direct peer; null for all rooms.
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,
        m.role, m.read_seq, m.activity, l.seq, l.message_id, l.user_id, l.client_id, l.message_type, l.content, l.accepted_at,
        {details},
@@ -38,7 +37,7 @@ LEFT JOIN message_changes c ON r.has_details AND c.room_id = l.room_id AND c.seq
 ORDER BY m.activity DESC, m.room_id DESC
 
 -- name: positions_of_users
--- All rooms of some users, newest activity first.
+-- All rooms of some users, most recently active first.
 SELECT r.room_id, r.last_seq, r.last_rev, m.read_seq, r.archived_at IS NOT NULL, m.user_id
 FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 WHERE m.user_id = ANY (:user_ids) AND m.left_at IS NULL
@@ -50,13 +49,14 @@ FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 WHERE m.user_id = :user_id AND m.left_at IS NULL AND m.room_id = ANY (:room_ids)
 
 -- name: all_channels
--- In which people write: who looks for an archived one names it.
+-- Excludes archived channels, which are found only by name.
 SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL FROM rooms
 WHERE room_type = 'channel' AND archived_at IS NULL ORDER BY name_key USING ~<~, room_id LIMIT :limit
 
 -- name: channels_by_name
--- Channels with a folded text in their name: just that name first, then those that begin with it, then those with a word that does;
--- archived ones last. There are few enough to look through; what is indexed of a room would be looked at with each of its messages.
+-- Channels whose name contains a folded text: exact matches first, then names that start with it, then names with a
+-- word that starts with it. Archived channels come last. There are few enough channels to scan, and an index on rooms
+-- would add cost to every message.
 SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL
 FROM (SELECT *, coalesce(search_key, E'\n' || name_key || E'\n') AS names FROM rooms WHERE room_type = 'channel') r
 WHERE strpos(names, :part) > 0
@@ -69,7 +69,7 @@ SELECT room_id, name, NULL::text, search_key, NULL::text FROM rooms
 WHERE room_id > :after AND name IS NOT NULL ORDER BY room_id LIMIT :limit
 
 -- name: set_search_keys
--- Unless the name has changed meanwhile. Locked in the order of lock_rooms.
+-- Skips rooms whose name has changed concurrently. Locks in the same order as lock_rooms.
 WITH mended AS (
   SELECT r.room_id, d.key FROM rooms r
   JOIN unnest(:ids::bigint[], :names::text[], :keys::text[]) AS d (id, name, key) ON r.room_id = d.id AND r.name = d.name
@@ -77,7 +77,7 @@ WITH mended AS (
 UPDATE rooms r SET search_key = m.key FROM mended m WHERE r.room_id = m.room_id
 
 -- name: members_of_room
--- :after_user is that of the last row of the page before, or 0.
+-- :after_user comes from the last row of the previous page, or is 0.
 SELECT u.user_id, u.username, u.display_name, m.role, m.joined_at, greatest(m.read_seq, m.furthest_seq)
 FROM room_members m JOIN users u ON u.user_id = m.user_id
 WHERE m.room_id = :room_id AND m.left_at IS NULL AND m.user_id > :after_user
@@ -87,15 +87,15 @@ ORDER BY m.user_id LIMIT :limit
 SELECT user_id FROM room_members WHERE room_id = :room_id AND user_id = ANY (:user_ids) AND left_at IS NULL
 
 -- name: departed_since
--- Who left a room and did not come back, the latest first.
+-- Users who left a room and have not rejoined, latest first.
 SELECT room_id, user_id, left_at FROM room_members WHERE left_at >= :time ORDER BY left_at DESC LIMIT :limit
 
 -- name: archived_rooms
 SELECT room_id FROM rooms WHERE archived_at IS NOT NULL
 
 -- name: advance_reads
--- Moves read markers forward, never past the newest message; returns those that moved, and whether that is more than the user had
--- ever read. The mentions that a marker passes stay unread.
+-- Advances read markers, never past the newest message. Returns those that moved, and whether each is beyond the
+-- furthest position that the user had ever read. The mentions that a marker passes stay unread.
 UPDATE room_members m SET read_seq = least(d.seq, r.last_seq), mention_floor = coalesce(m.mention_floor, m.read_seq)
 FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :seqs::bigint[]) AS d (room_id, user_id, seq)
   JOIN rooms r ON r.room_id = d.room_id
@@ -107,19 +107,19 @@ UPDATE room_members SET furthest_seq = greatest(furthest_seq, read_seq), read_se
 WHERE room_id = :room_id AND user_id = :user_id AND left_at IS NULL AND read_seq >= :seq
 
 -- name: rename_room
--- Unless it has that name.
+-- Changes nothing if the room already has that name.
 UPDATE rooms SET name = :name, name_key = :name_key, search_key = :search_key WHERE room_id = :room_id AND name IS DISTINCT FROM :name
 
 -- name: totals
--- seq has no gaps, so the newest of each room counts its messages.
+-- seq has no gaps, so a room's last seq is its message count.
 SELECT coalesce(sum(last_seq), 0), count(*) FILTER (WHERE last_seq > 0) FROM rooms
 
 -- name: existing_users
 SELECT user_id FROM users WHERE user_id = ANY (:user_ids) AND NOT former
 
 -- name: insert_rooms
--- Of a pair that has its direct room already nothing is inserted; waits for whoever is just making it. :lower_ids and
--- :higher_ids are the pairs of direct rooms, or null.
+-- Inserts nothing for two users who already have a direct room, and waits for a transaction that is creating it.
+-- :lower_ids and :higher_ids hold the pairs of direct rooms, and null for other rooms.
 INSERT INTO rooms (room_id, room_type, name, name_key, search_key, direct_low, direct_high, members_count, created_at)
 SELECT * FROM unnest(:room_ids::bigint[], :types::text[], :names::text[], :name_keys::text[], :search_keys::text[],
                      :lower_ids::bigint[], :higher_ids::bigint[], :members_counts::integer[], :now::timestamptz[])
@@ -146,7 +146,7 @@ SELECT room_id FROM rooms WHERE room_id = :room_id FOR NO KEY UPDATE
 SELECT role, left_at FROM room_members WHERE room_id = :room_id AND user_id = :user_id FOR UPDATE
 
 -- name: put_member
--- To who is new nothing of the past is unread; who comes back goes on where he was. The room is locked.
+-- A new member has no unread messages. A returning member keeps the previous read marker. The room must be locked.
 INSERT INTO room_members (room_id, user_id, role, joined_at, read_seq)
 SELECT room_id, :user_id::bigint, :role::text, :now::timestamptz, last_seq FROM rooms WHERE room_id = :room_id
 ON CONFLICT (room_id, user_id) DO UPDATE SET role = excluded.role, joined_at = excluded.joined_at, left_at = NULL
@@ -155,7 +155,7 @@ ON CONFLICT (room_id, user_id) DO UPDATE SET role = excluded.role, joined_at = e
 UPDATE room_members SET role = :role WHERE room_id = :room_id AND user_id = :user_id
 
 -- name: remove_member
--- The row stays, with the time.
+-- The row remains and records the time of leaving.
 UPDATE room_members SET left_at = :now, role = 'member' WHERE room_id = :room_id AND user_id = :user_id AND left_at IS NULL
 
 -- name: count_members
@@ -171,7 +171,7 @@ UPDATE room_members SET role = 'owner' WHERE (room_id, user_id) = (
 RETURNING user_id
 
 -- name: delete_room
--- Gone for everyone at commit; what is left is a note whose messages are to be removed.
+-- The room disappears for all users at commit. A row in deleted_rooms remains until its messages are deleted.
 WITH gone AS (DELETE FROM rooms WHERE room_id = :room_id RETURNING room_id, name, last_seq, last_rev),
   noted AS (INSERT INTO deleted_rooms (room_id, last_seq, last_rev) SELECT room_id, last_seq, last_rev FROM gone)
 SELECT room_id, name FROM gone
@@ -180,7 +180,7 @@ SELECT room_id, name FROM gone
 DELETE FROM device_cursors WHERE room_id = :room_id
 
 -- name: delete_members
--- Who is and was a member.
+-- Deletes current and former members.
 DELETE FROM room_members WHERE room_id = :room_id RETURNING user_id, left_at
 
 -- name: publishers_chosen

@@ -1,7 +1,8 @@
--- Messages that people keep for later.
+-- Saved messages.
 
 -- name: save_message
--- Answers whether the message is deleted; nothing to who may not see it. What is saved already keeps its place.
+-- Returns whether the message is deleted, or no row if the user may not see it. A message that is already saved keeps
+-- its position in the list.
 WITH wanted AS (
   SELECT m.room_id, m.seq, m.message_type = 'deleted' AS deleted
   FROM messages m
@@ -15,7 +16,7 @@ WITH wanted AS (
 SELECT deleted FROM wanted
 
 -- name: unsave_message
--- Answers the message's place; nothing to who may not see it.
+-- Returns the message's seq, or no row if the user may not see it.
 WITH wanted AS (
   SELECT m.room_id, m.seq FROM messages m
   JOIN room_members p ON p.room_id = m.room_id AND p.user_id = :user_id AND p.left_at IS NULL
@@ -26,7 +27,7 @@ WITH wanted AS (
 SELECT seq FROM wanted
 
 -- name: saved_messages
--- Saved last first. :before is the number of the last one of the page before, or the highest there is.
+-- Most recently saved first. :before is the last number of the previous page, or the maximum value.
 SELECT m.room_id, s.number, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
        {details}
 FROM saved_messages s

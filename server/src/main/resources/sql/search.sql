@@ -1,4 +1,4 @@
--- Finding messages: what is new for an index, and what somebody may see.
+-- Message search: new activity for indexing, and access checks for results.
 
 -- name: index_edition
 SELECT value::bigint FROM installation WHERE key = 'search.edition'
@@ -8,8 +8,9 @@ INSERT INTO installation (key, value) VALUES ('search.edition', '1')
 ON CONFLICT (key) DO UPDATE SET value = (installation.value::bigint + 1)::text
 
 -- name: moved_rooms
--- Rooms whose row was written by a transaction that the last question could not see, told by its number: nothing that
--- changes with every message has an index. The mark is the oldest number that this question cannot see either.
+-- Rooms whose row was written by a transaction that the previous query could not see. This compares transaction IDs, so
+-- no column that changes with every message needs an index. The mark is the oldest transaction ID that this query
+-- cannot see either.
 SELECT r.room_id, r.last_seq, r.last_rev, s.mark
 FROM (SELECT pg_snapshot_xmin(pg_current_snapshot())::text AS mark) s
 LEFT JOIN rooms r ON :mark::text IS NULL OR age(r.xmin) <= age(:mark::xid8::xid)
@@ -40,7 +41,7 @@ LEFT JOIN LATERAL (
 WHERE m.user_id = :user_id AND m.left_at IS NULL
 
 -- name: called_users
--- First those who are called just so; the search key has each name on a line of its own.
+-- Also returns whether each match is exact. The search key has each name on a separate line.
 SELECT user_id, strpos(search_key, E'\n' || :name || E'\n') > 0 OR username_key = :name
 FROM users WHERE name_parts(search_key) @> name_parts(:name) AND strpos(search_key, :name) > 0 LIMIT 1000
 

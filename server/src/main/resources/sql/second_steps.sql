@@ -1,7 +1,7 @@
--- Codes from authenticator apps, and those for who has lost one.
+-- Two-factor authentication: TOTP secrets and recovery codes.
 
 -- name: find_second_step
--- None of who is deactivated: they are refused as with a wrong password.
+-- Returns nothing for a deactivated user, who is rejected as if the password were wrong.
 SELECT s.secret, (SELECT count(*) FROM recovery_codes r WHERE r.user_id = s.user_id)
 FROM second_steps s JOIN users u ON u.user_id = s.user_id WHERE s.user_id = :user_id AND NOT u.deactivated
 
@@ -15,7 +15,7 @@ INSERT INTO second_steps (user_id, secret, last_code, created_at) VALUES (:user_
 INSERT INTO recovery_codes (user_id, hash) SELECT :user_id, unnest(:hashes::text[])
 
 -- name: use_code
--- Of two who use one at once, the second changes nothing.
+-- The second of two concurrent uses of a code changes nothing.
 UPDATE second_steps SET last_code = :code WHERE user_id = :user_id AND last_code < :code
 
 -- name: use_recovery_code

@@ -1,4 +1,4 @@
--- What administrators chose for the whole server.
+-- The server-wide settings that administrators can change.
 
 -- name: read_settings
 SELECT name, registration, invites, emoji, edit_window_s, max_file_size, retention_days, room_retention, email_domains,
@@ -17,5 +17,5 @@ UPDATE team_settings SET name = :name, registration = :registration, invites = :
   file_quota_per_person = :file_quota_per_person
 
 -- name: end_requests
--- What somebody was sent who asked for an account is good for nothing when others may register than before.
+-- Revokes the invitations that were sent for self-registration. Runs when the registration policy changes.
 DELETE FROM codes WHERE kind = 'invite' AND user_id IS NULL

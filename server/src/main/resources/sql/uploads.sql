@@ -1,11 +1,11 @@
--- Files that arrive in parts.
+-- Resumable uploads.
 
 -- name: add_upload
 INSERT INTO uploads (upload_id, room_id, user_id, length, metadata, expires_at)
 VALUES (:upload_id, :room_id, :user_id, :length, :metadata, :expires_at)
 
 -- name: expire_uploads
--- All but the :most newest of somebody are over.
+-- Expires all but the user's :most newest uploads.
 UPDATE uploads SET expires_at = '-infinity' WHERE upload_id IN (
   SELECT upload_id FROM uploads WHERE user_id = :user_id AND expires_at > '-infinity' ORDER BY expires_at DESC, upload_id DESC OFFSET :most)
 

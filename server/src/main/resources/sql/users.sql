@@ -1,12 +1,12 @@
--- People.
+-- Users.
 
 -- name: lock_first_user
--- Held to the end of the transaction, so that of two first users only one finds the table empty.
+-- Held until the transaction ends, so that only one of two concurrent first users finds the table empty.
 SELECT pg_advisory_xact_lock(7205759403792793601)
 
 -- name: insert_user
--- The first user of an empty server is its administrator; so is the next one where switching off left none. :may_be_admin
--- says whether a first user may become administrator.
+-- The first user of an empty server becomes its administrator, and so does the next user if disabling accounts has left
+-- none. :may_be_admin controls whether this user is eligible.
 INSERT INTO users (user_id, username, username_key, display_name, display_key, search_key, password_hash, is_admin, created_at)
 VALUES (:user_id, :username, :username_key, :display_name, :display_key, :search_key, :password_hash, :may_be_admin AND (
   NOT EXISTS (SELECT FROM users)
@@ -19,7 +19,7 @@ RETURNING user_id, username, display_name, is_admin, created_at
 UPDATE users SET email = :email WHERE user_id = :user_id
 
 -- name: is_unclaimed
--- Whether the next user who registers becomes administrator.
+-- Whether the next user who registers becomes an administrator.
 SELECT NOT EXISTS (SELECT FROM users)
   OR EXISTS (SELECT FROM installation WHERE key LIKE 'switched-off.%') AND NOT EXISTS (SELECT FROM users WHERE is_admin)
 
@@ -36,15 +36,15 @@ SELECT user_id, username, display_name, is_admin, created_at, username_key FROM 
 SELECT user_id, username, display_name, is_admin, created_at FROM users WHERE user_id = ANY (:user_ids)
 
 -- name: find_credentials
--- Of who is deactivated as of somebody without a password.
+-- A deactivated user is returned without a password hash.
 SELECT user_id, username, display_name, is_admin, created_at, CASE WHEN NOT deactivated THEN password_hash END, credential_epoch
 FROM users WHERE username_key = :username
 
 -- name: users_beginning
--- Users with a name that begins with a text, those with just that name first. By the old keys as it was typed, compared byte by
--- byte as the indexes are ordered; the last character of all ends the range. By the new ones as :beginning, a line end and the
--- folded text; null for none. Each part is limited, so that one letter does not read half the table. Programs are found by their
--- names, and do not stand among everybody.
+-- Users with a name that starts with a text, exact matches first. The legacy keys are compared bytewise with the text
+-- as typed, in index order; the highest code point ends the range. The search keys are compared with :beginning, which
+-- is a line break followed by the folded text, or null for none. Each part is limited, so that a single letter does not
+-- read half the table. Bots are found by name but omitted from the unfiltered list.
 SELECT user_id, username, display_name, is_admin, created_at FROM (
   (SELECT * FROM users, (SELECT :prefix::text AS prefix) w
    WHERE username_key ~>=~ w.prefix AND username_key ~<~ (w.prefix || chr(1114111)) AND (NOT is_bot OR w.prefix <> '')
@@ -61,7 +61,7 @@ SELECT user_id, username, display_name, is_admin, created_at FROM (
 ORDER BY coalesce(strpos(search_key, :beginning || E'\n'), 0) = 0, username_key USING ~<~ LIMIT :limit
 
 -- name: users_containing
--- Users with a folded text anywhere in their names, those where it begins a word first.
+-- Users whose names contain a folded text. Matches at the start of a word come first.
 SELECT user_id, username, display_name, is_admin, created_at FROM (
   SELECT * FROM users WHERE name_parts(search_key) @> name_parts(:part) AND strpos(search_key, :part) > 0 LIMIT 1000
 ) AS found
@@ -72,7 +72,7 @@ SELECT u.user_id, u.display_name, u.username, u.search_key, p.reading FROM users
 WHERE u.user_id > :after AND NOT u.former ORDER BY u.user_id LIMIT :limit
 
 -- name: set_search_keys
--- Unless the name has changed meanwhile. Locked in one order, so that two servers cannot deadlock.
+-- Skips users whose name has changed concurrently. Locks in a fixed order, so that two servers cannot deadlock.
 WITH mended AS (
   SELECT u.user_id, d.key FROM users u
   JOIN unnest(:ids::bigint[], :names::text[], :keys::text[]) AS d (id, name, key) ON u.user_id = d.id AND u.display_name = d.name
@@ -87,17 +87,17 @@ RETURNING user_id, username, display_name, is_admin, created_at
 UPDATE users SET password_hash = :password_hash WHERE user_id = :user_id
 
 -- name: replace_password_hash
--- Unless the password was changed meanwhile.
+-- Changes nothing if the password was changed concurrently.
 UPDATE users SET password_hash = :password_hash WHERE user_id = :user_id AND password_hash = :replaced
 
 -- name: make_admins
--- Answers who was found, and whether they were administrators before. A program is none.
+-- Returns the users found and whether they were already administrators. Bots are skipped.
 UPDATE users u SET is_admin = true
 FROM (SELECT user_id, is_admin FROM users WHERE username_key = ANY (:username_keys) AND NOT is_bot FOR UPDATE) o
 WHERE u.user_id = o.user_id RETURNING u.username_key, u.username, o.is_admin, u.user_id
 
 -- name: switch_off_user
--- Noted, because an account made without a password has none either.
+-- Records the change separately, because an account that was created without a password also has no hash.
 WITH noted AS (INSERT INTO installation (key, value) VALUES ('switched-off.' || :user_id::bigint,
   'demo') ON CONFLICT (key) DO NOTHING)
 UPDATE users SET password_hash = NULL, is_admin = false WHERE user_id = :user_id

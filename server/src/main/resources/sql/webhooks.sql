@@ -1,7 +1,7 @@
--- Addresses at which programs write into a room.
+-- Incoming webhooks.
 
 -- name: insert_webhook
--- Unless the room has :most.
+-- Inserts nothing if the room already has :most.
 INSERT INTO webhooks (webhook_id, hash, room_id, name, made_by, created_at, url, secret)
 SELECT :webhook_id, :hash, :room_id, :name, :made_by, :now, :url, :program_secret
 WHERE (SELECT count(*) FROM webhooks WHERE room_id = :room_id) < :most

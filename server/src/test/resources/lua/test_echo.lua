@@ -1,2 +1,2 @@
--- Answers with its arguments and their number.
+-- Returns its first argument and the number of arguments.
 return { ARGV[1], #ARGV }

@@ -15,7 +15,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * A certificate for {@code localhost} that nobody else knows, under the name {@code server}.
+ * A self-signed certificate for {@code localhost}, with the alias {@code server}.
  *
  * @param store a PKCS #12 file with the certificate and its key
  */
@@ -23,15 +23,17 @@ public record LocalhostCertificate(Path store, KeyStore keys) {
 
   public static final String PASSWORD = "changeit";
 
-  /** Makes one, in a file of that name, with an elliptic key and for 90 days. */
+  /** Creates a certificate in the given file, with an EC key and a validity of 90 days. */
   public static LocalhostCertificate make(Path store)
       throws IOException, InterruptedException, GeneralSecurityException {
     return make(store, "EC", "+0d", 90);
   }
 
   /**
-   * @param algorithm of the key, as keytool calls it
-   * @param begin of its time, from now, such as {@code -10d}
+   * Creates a certificate.
+   *
+   * @param algorithm the key algorithm, as keytool names it
+   * @param begin the start of its validity relative to now, such as {@code -10d}
    */
   public static LocalhostCertificate make(Path store, String algorithm, String begin, int days)
       throws IOException, InterruptedException, GeneralSecurityException {
@@ -58,7 +60,7 @@ public record LocalhostCertificate(Path store, KeyStore keys) {
     return new LocalhostCertificate(store, keys);
   }
 
-  /** For a client that trusts it and nothing else. */
+  /** Returns a client context that trusts only this certificate. */
   public SSLContext trusting() throws GeneralSecurityException {
     TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
     trust.init(keys);
@@ -67,7 +69,7 @@ public record LocalhostCertificate(Path store, KeyStore keys) {
     return context;
   }
 
-  /** For a server that has it. */
+  /** Returns a server context that presents this certificate. */
   public SSLContext serving() throws GeneralSecurityException {
     KeyManagerFactory own = KeyManagerFactory.getInstance("PKIX");
     own.init(keys, PASSWORD.toCharArray());
@@ -76,23 +78,23 @@ public record LocalhostCertificate(Path store, KeyStore keys) {
     return context;
   }
 
-  /** Writes both as PEM files. */
+  /** Writes the certificate and the key as PEM files. */
   public void write(Path certificate, Path key) throws IOException, GeneralSecurityException {
     Files.writeString(certificate, certificate());
     Files.writeString(key, key());
   }
 
-  /** The certificate as text. */
+  /** Returns the certificate as PEM. */
   public String certificate() throws GeneralSecurityException {
     return pem("CERTIFICATE", keys.getCertificate("server").getEncoded());
   }
 
-  /** The key as text, in PKCS #8. */
+  /** Returns the key as PKCS #8 in PEM. */
   public String key() throws GeneralSecurityException {
     return pem("PRIVATE KEY", keys.getKey("server", PASSWORD.toCharArray()).getEncoded());
   }
 
-  /** Any content as PEM has it (RFC 7468). */
+  /** Encodes content as PEM (RFC 7468). */
   public static String pem(String label, byte[] content) {
     String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
     return "-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(label, lines, label);

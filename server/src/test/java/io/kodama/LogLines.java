@@ -8,7 +8,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.slf4j.LoggerFactory;
 
-/** What our own code logs while this is open. Other tests of the JVM may be heard too. */
+/**
+ * Captures Kodama's log output while it is open. May also capture the output of other tests in the
+ * JVM.
+ */
 public final class LogLines implements AutoCloseable {
 
   private final Queue<String> lines = new ConcurrentLinkedQueue<>();
@@ -33,7 +36,7 @@ public final class LogLines implements AutoCloseable {
     return List.copyOf(lines);
   }
 
-  /** All messages and their structured fields as one text. */
+  /** Returns all messages and their structured fields as one string. */
   public String everything() {
     return lines + " " + fields;
   }

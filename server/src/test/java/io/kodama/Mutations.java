@@ -12,13 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Makes something a little wrong of what is right. All that is random comes from the caller. */
+/** Mutates valid inputs for fuzzing. All randomness comes from the caller. */
 public final class Mutations {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-  /** What has broken servers before. */
+  /** Strings that are known to break servers. */
   private static final List<String> TEXTS =
       List.of(
           "",
@@ -58,7 +58,10 @@ public final class Mutations {
     return TEXTS.get(random.nextInt(TEXTS.size()));
   }
 
-  /** A document with one to three values, fields or bytes changed; often no longer JSON. */
+  /**
+   * Returns a document with one to three values, fields or bytes changed. The result is often
+   * invalid JSON.
+   */
   public static byte[] json(Random random, String document) {
     try {
       JsonNode root = JSON.readTree(document);
@@ -118,7 +121,10 @@ public final class Mutations {
     };
   }
 
-  /** Bytes with up to four places flipped, dropped, doubled, put in, or all after one cut off. */
+  /**
+   * Returns bytes with up to four mutations: flips, deletions, duplications, insertions or a
+   * truncation.
+   */
   public static byte[] bytes(Random random, byte[] right) {
     byte[] wrong = right;
     for (int i = random.nextInt(4); i >= 0 && wrong.length > 0; i--) {

@@ -3,14 +3,14 @@ package io.kodama;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** Randomness for what must hold whatever comes: the same in every run, told by its seed. */
+/** Runs property tests with fixed seeds, so that every run is reproducible. */
 public final class Seeds {
 
   private static final int COUNT = 500;
 
   private Seeds() {}
 
-  /** Tries a property with many seeds; a failure names the one that broke it. */
+  /** Checks a property with many seeds. A failure names its seed. */
   public static void each(Consumer<Random> property) {
     for (long seed = 0; seed < COUNT; seed++) {
       try {

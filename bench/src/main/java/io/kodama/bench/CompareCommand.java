@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Shows two results side by side. */
+/** Prints two benchmark results side by side. */
 @Command(
     name = "compare",
     description = "Shows two results side by side.",

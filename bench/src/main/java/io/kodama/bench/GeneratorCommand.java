@@ -12,8 +12,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /**
- * A child of the tool that holds a part of the connections: one process may not open enough files
- * for all. Told what to do by lines on standard input; ends with it.
+ * Runs a child generator process that holds a share of the connections, because the open file limit
+ * may be too low for one process. Reads commands from standard input and exits at end of input.
  */
 @Command(name = "generator", hidden = true)
 final class GeneratorCommand implements Callable<Integer> {

@@ -26,8 +26,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code bench …} of the command line. Exits with 0 when the account was in order, 1 when not or
- * when it could not be run, 2 on usage.
+ * Entry point of {@code ./kodama bench}. Exits with 0 if all messages were reconciled, 1 if they
+ * were not or the run failed, and 2 on a usage error.
  */
 @Command(
     name = "./kodama bench",
@@ -65,7 +65,7 @@ public final class Main implements Runnable {
   private Main() {}
 
   public static void main(String[] args) {
-    System.setProperty("java.awt.headless", "true"); // pictures are drawn without a screen
+    System.setProperty("java.awt.headless", "true"); // charts are rendered without a display
     CommandLine line = commandLine();
     FirstLook.applyTo(line);
     System.exit(line.execute(args));
@@ -88,7 +88,7 @@ public final class Main implements Runnable {
     add(line, "files", "a hundred at once, down and up, beside messages", new FilesScenario());
     line.addSubcommand(new CompareCommand());
     line.addSubcommand(new ViewersCommand());
-    line.setCaseInsensitiveEnumValuesAllowed(true); // for all that were added
+    line.setCaseInsensitiveEnumValuesAllowed(true); // applies to the subcommands added above
     line.setExecutionExceptionHandler(
         (failure, command, parsed) -> {
           if (failure instanceof LocalFailure || failure instanceof ScenarioFailure) {
@@ -109,7 +109,7 @@ public final class Main implements Runnable {
         .description(does);
   }
 
-  /** Without a scenario: what there is. */
+  /** Prints the usage when no scenario is given. */
   @Override
   public void run() {
     CommandLine line = Objects.requireNonNull(spec).commandLine();

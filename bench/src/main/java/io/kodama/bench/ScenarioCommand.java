@@ -28,8 +28,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * Runs one scenario. Exits with 0 only if the account was in order; the last line on standard
- * output is the result.
+ * Runs one scenario and prints the result as the last line of standard output. Exits with 0 only if
+ * all messages were reconciled.
  */
 @Command(mixinStandardHelpOptions = true, sortOptions = false, usageHelpWidth = 100)
 final class ScenarioCommand implements Callable<Integer> {

@@ -12,7 +12,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Which server: one that the tool starts, alone or as a cluster, or one at an address. */
+/**
+ * Options that select the server under test: a single process or cluster started by the tool, or an
+ * existing server at a URL.
+ */
 final class TargetOptions {
 
   private static final int GATEWAYS = 2;
@@ -54,9 +57,9 @@ final class TargetOptions {
   private Path jar = Path.of("server/target/kodama.jar");
 
   /**
-   * The server; not started yet.
+   * Returns the selected server, not yet started.
    *
-   * @param folder for the data of what is started
+   * @param folder the data directory for processes that the tool starts
    */
   Target target(Path folder) {
     URI address = url;

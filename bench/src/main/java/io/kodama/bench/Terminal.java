@@ -10,9 +10,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Progress on standard error: on a terminal one line that is written over, cut off at the edge;
- * elsewhere the first of each kind, and then a line now and then. A line that ends with a line feed
- * stays in both.
+ * Reports progress on standard error.
+ *
+ * <p>On a terminal, it overwrites one line without wrapping. Otherwise it prints the first line of
+ * each kind and then throttles repeats. A line that ends with a line feed is always printed and
+ * kept.
  */
 final class Terminal implements Progress {
 
@@ -31,7 +33,9 @@ final class Terminal implements Progress {
     this.interactive = interactive;
   }
 
-  /** Standard error, whatever it is; standard output may go elsewhere. */
+  /**
+   * Returns a reporter for standard error, which may be a terminal even if standard output is not.
+   */
   static Terminal standardError() {
     boolean terminal;
     try {

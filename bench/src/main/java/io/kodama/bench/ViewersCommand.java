@@ -20,7 +20,9 @@ import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** A crowd that watches a room of a server that runs, for people to see it with; ends by itself. */
+/**
+ * Connects many viewers to a room on a running server for a fixed time, as a live demonstration.
+ */
 @Command(
     name = "viewers",
     mixinStandardHelpOptions = true,

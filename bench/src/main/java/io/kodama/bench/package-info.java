@@ -1,7 +1,4 @@
-/**
- * The load generator's command line: what is measured, with which scenario, and where the results
- * go.
- */
+/** The load generator's command line: selects the server, the scenario and the output directory. */
 @NullMarked
 package io.kodama.bench;
 

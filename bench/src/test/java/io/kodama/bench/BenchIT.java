@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The scenarios that share one server, in small, on one embedded server that runs from the jar that
- * people start.
+ * Runs small versions of the scenarios against one shared embedded server, started from the release
+ * jar.
  */
 @Tag("system")
 class BenchIT {
@@ -82,7 +82,9 @@ class BenchIT {
     assertThat(result.held()).isEqualTo(figure(result, "capacity") > 0);
   }
 
-  /** A rate holds only if its p99 latency is at most one second, which requires an idle machine. */
+  /**
+   * A rate passes only if its p99 latency is at most one second, which requires an idle machine.
+   */
   @Test
   @Tag("long")
   void shouldFindARateThatHolds() throws Exception {
@@ -162,7 +164,7 @@ class BenchIT {
       List<ProcessHandle> children = BenchRun.started(tool);
       assertThat(children).hasSize(2);
 
-      tool.destroyForcibly(); // SIGKILL: nothing of its own runs any more
+      tool.destroyForcibly(); // SIGKILL: no shutdown hook runs
 
       await().until(() -> children.stream().noneMatch(ProcessHandle::isAlive));
     } finally {

@@ -14,18 +14,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 
-/** The tool as a person calls it, in this process or in one of its own. */
+/** Runs the load generator's command line, in this process or in a child process. */
 final class BenchRun {
 
-  /** The jar that people start. */
+  /** The release jar of the server. */
   static final Path JAR = Path.of("../server/target/kodama.jar");
 
-  /** A server that the tool starts from that jar. */
+  /** Flags that start an embedded server from that jar. */
   static final List<String> EMBEDDED = List.of("--embedded", "--server-jar", JAR.toString());
 
   private BenchRun() {}
 
-  /** Runs a scenario to its end; it must hold, and say so in all the ways it has. */
+  /** Runs a scenario to completion and asserts that every output reports success. */
   static Result run(Path folder, List<String> target, String scenario, String... flags)
       throws IOException {
     Result result = measure(folder, target, scenario, flags);
@@ -33,7 +33,7 @@ final class BenchRun {
     return result;
   }
 
-  /** Runs a scenario to its end. It must lose no message, but may miss its speed target. */
+  /** Runs a scenario to completion. It must lose no message, but may miss its speed target. */
   static Result measure(Path folder, List<String> target, String scenario, String... flags)
       throws IOException {
     Path out = folder.resolve(scenario);
@@ -59,9 +59,9 @@ final class BenchRun {
   }
 
   /**
-   * Starts the tool in a process of its own.
+   * Starts the load generator in a child process.
    *
-   * @param folder for its temporary files
+   * @param folder the directory for its temporary files
    */
   static Process start(Path folder, List<String> arguments) throws IOException {
     List<String> command =
@@ -69,7 +69,7 @@ final class BenchRun {
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
-                "-XX:TieredStopAtLevel=1", // it lives for seconds
+                "-XX:TieredStopAtLevel=1", // short-lived process
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Djava.io.tmpdir=" + folder,
@@ -89,13 +89,13 @@ final class BenchRun {
         .collect(Collectors.joining(File.pathSeparator));
   }
 
-  /** Ends the tool and all that it has started, whatever came of it. */
+  /** Kills the load generator and all its descendants. */
   static void end(Process tool) {
     started(tool).forEach(ProcessHandle::destroyForcibly);
     tool.destroyForcibly();
   }
 
-  /** All that the tool has started and that still runs. */
+  /** Returns the live descendants of the load generator. */
   static List<ProcessHandle> started(Process tool) {
     return tool.descendants().filter(ProcessHandle::isAlive).toList();
   }

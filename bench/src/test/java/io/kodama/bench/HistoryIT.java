@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The scenario that writes into its server's store. */
+/** Tests the history scenario, which bulk-loads the server's database. */
 @Tag("system")
 class HistoryIT {
 

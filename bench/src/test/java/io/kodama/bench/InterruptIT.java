@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A run that somebody ends before its time leaves nothing behind. */
+/** Verifies that an interrupted run leaves no processes or files behind. */
 @Tag("system")
 class InterruptIT {
 
@@ -35,7 +35,7 @@ class InterruptIT {
     return Files.readString(place.resolve("output.txt")).contains(text);
   }
 
-  /** Whether a server runs, not only one of the small commands that are over in a moment. */
+  /** Returns whether the server JVM is running, as opposed to a short-lived helper command. */
   private static boolean hasStartedServer(Process tool) {
     return BenchRun.started(tool).stream()
         .anyMatch(process -> process.info().command().orElse("").endsWith("/java"));
@@ -45,7 +45,7 @@ class InterruptIT {
     List<ProcessHandle> started = BenchRun.started(tool);
     assertThat(started).as("what it had started").isNotEmpty();
 
-    tool.destroy(); // SIGTERM; SIGINT takes the same way
+    tool.destroy(); // SIGTERM; SIGINT runs the same shutdown hook
     assertThat(tool.waitFor(LONG.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
     await().atMost(LONG).until(() -> started.stream().noneMatch(ProcessHandle::isAlive));

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Searching what was written into the store. */
+/** Tests the search scenario on bulk-loaded history. */
 @Tag("system")
 class SearchIT {
 

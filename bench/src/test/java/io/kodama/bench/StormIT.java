@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The scenario that kills its server. */
+/** Tests the storm scenario, which kills the server. */
 @Tag("system")
 class StormIT {
 

@@ -4,14 +4,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A token for the live connection.
+ * An access token for the WebSocket connection.
  *
- * @param expiresAt when it dies; null when unknown, then it is not renewed before the server says
- *     so
+ * @param expiresAt the expiry time, or null if unknown, in which case the token is renewed only
+ *     when the server rejects it
  */
 public record AccessToken(String value, @Nullable Instant expiresAt) {
 
-  /** Without the token, so that a log cannot hold it. */
+  /** Omits the token to keep it out of logs. */
   @Override
   public String toString() {
     return "AccessToken[expiresAt=" + expiresAt + "]";

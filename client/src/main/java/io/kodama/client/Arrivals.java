@@ -4,8 +4,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * What the threads beside a connection have for the client's own, on which the application hears
- * everything. That one waits for the server; the answer to a ping wakes it.
+ * Passes tasks from background threads to the client thread, which makes all listener calls. That
+ * thread blocks on the socket, so a ping is sent and the pong wakes it.
  */
 final class Arrivals {
 
@@ -18,7 +18,9 @@ final class Arrivals {
     this.ping = ping;
   }
 
-  /** Has it done on the client's thread, and waits for that; so there is one from each thread. */
+  /**
+   * Runs a task on the client thread and waits for it, so each caller has at most one task queued.
+   */
   void hand(Runnable work) throws InterruptedException {
     Task task = new Task(work, new CountDownLatch(1));
     tasks.add(task);
@@ -26,7 +28,7 @@ final class Arrivals {
     task.done.await();
   }
 
-  /** Does what there is. On the client's thread. */
+  /** Runs all queued tasks. Called on the client thread. */
   void take() {
     for (Task task = tasks.poll(); task != null; task = tasks.poll()) {
       try {

@@ -4,7 +4,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The application's listener, whose failures go back to it and stop nothing. */
+/**
+ * Calls the application's listener. Exceptions are reported to the listener and do not stop the
+ * client.
+ */
 final class Audience {
 
   private static final Logger LOG = LoggerFactory.getLogger(Audience.class);
@@ -23,7 +26,7 @@ final class Audience {
     }
   }
 
-  /** What an application's store throws is told and stops nothing. */
+  /** Runs application code, such as a store, and reports any exception to the listener. */
   void attempt(Runnable action) {
     try {
       action.run();

@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
  */
 public record Backoff(Duration base, Duration cap) {
 
-  /** For reconnecting: up to a second after the first loss, up to 30 s after many. */
+  /** The default for reconnecting: up to 1 s after the first failure, growing to 30 s. */
   public static final Backoff DEFAULT = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
   private static final int MAX_DOUBLINGS = 20;
@@ -22,9 +22,9 @@ public record Backoff(Duration base, Duration cap) {
   }
 
   /**
-   * The wait after so many failures in a row; at least a millisecond.
+   * Returns a random delay of at least one millisecond.
    *
-   * @param failures how many came before this one
+   * @param failures the number of consecutive failures before this one
    */
   public Duration wait(int failures, RandomGenerator random) {
     int doublings = Math.min(failures, MAX_DOUBLINGS);

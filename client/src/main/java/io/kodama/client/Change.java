@@ -20,8 +20,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the user wants to become of a message. Immutable; Jackson writes and reads it. Later
- * versions may know more.
+ * A requested change to a message: an edit, deletion, reaction or pin. Immutable and serializable
+ * with Jackson. Later versions may add more kinds.
  */
 @JsonAutoDetect(
     fieldVisibility = Visibility.ANY,
@@ -48,10 +48,10 @@ public final class Change {
   /** The new content, or the reaction. */
   private final String text;
 
-  /** Of an edit: the state that was edited; null for whatever there is. */
+  /** For an edit, the revision that was edited, or null to edit unconditionally. */
   private final @Nullable Long rev;
 
-  /** What that said. */
+  /** The content at that revision. */
   private final @Nullable String before;
 
   private final long madeAtMs;
@@ -81,17 +81,17 @@ public final class Change {
   }
 
   /**
-   * Writes one of the user's own messages anew, whatever it says by then.
+   * Returns an unconditional edit of one of the user's own messages.
    *
-   * @param content empty to leave nothing but the message's files
+   * @param content the new text, or empty to keep only the message's files
    */
   public static Change edit(String roomId, long seq, String content) {
     return new Change(Kind.EDIT, roomId, seq, content);
   }
 
   /**
-   * The same, unless the message says something else by then than this state of it, because it was
-   * edited on another device: that is a refusal, whose reason has the message as it is.
+   * Returns a conditional edit. It is rejected if the content no longer matches {@code post}, for
+   * example after an edit on another device. The rejection includes the current message.
    */
   public static Change edit(Post post, String content) {
     return new Change(
@@ -105,13 +105,13 @@ public final class Change {
         System.currentTimeMillis());
   }
 
-  /** For everybody. */
+  /** Returns a change that deletes the message for all users. */
   public static Change delete(String roomId, long seq) {
     return new Change(Kind.DELETE, roomId, seq, "");
   }
 
   /**
-   * Adds a reaction of the user's.
+   * Returns a change that adds the user's reaction.
    *
    * @param reaction an emoji, or a word of up to 32 characters
    */
@@ -143,12 +143,12 @@ public final class Change {
     return seq;
   }
 
-  /** What an edit wanted to say, or the reaction; empty for other changes. */
+  /** Returns the new content of an edit, the reaction, or an empty string for other changes. */
   public String text() {
     return text;
   }
 
-  /** Has the server do it; returns the message as it is then, where the server says it. */
+  /** Sends the change. Returns the updated message if the response includes it, otherwise null. */
   @Nullable Post make(PostApi api) {
     switch (kind) {
       case EDIT -> {
@@ -174,20 +174,20 @@ public final class Change {
           throw e;
         }
         if (written(present).equals(present.message())) {
-          return present; // it was this edit, whose answer was lost
+          return present; // an earlier attempt succeeded but its response was lost
         }
         if (!present.message().content().equals(before)) {
           throw e;
         }
-        state = present.rev(); // somebody reacted to it
+        state = present.rev(); // only the revision changed, for example by a reaction
       }
     }
   }
 
   /**
-   * What the message looks like until the server has it.
+   * Returns the message with this change applied optimistically.
    *
-   * @param me the user
+   * @param me the current user's ID
    */
   Post preview(Post post, String me) {
     if (post.isDeleted()) {
@@ -211,7 +211,7 @@ public final class Change {
     };
   }
 
-  /** A message as this edit leaves it: without a text it is its files, whose names stand for it. */
+  /** Returns the message after this edit. A message with files and no text shows the file names. */
   private Message written(Post post) {
     Message message = post.message();
     if (text.isEmpty() && !post.files().isEmpty()) {
@@ -255,12 +255,12 @@ public final class Change {
     return after;
   }
 
-  /** The server adds or takes away the sign that asks for a picture. */
+  /** Normalizes a reaction, because the server may add or remove the emoji variation selector. */
   private static String bare(String reaction) {
     return Normalizer.normalize(reaction, Normalizer.Form.NFC).replace("\ufe0f", "");
   }
 
-  /** The last three who reacted, the last first. */
+  /** Adds or removes the user's reaction. Keeps the three most recent users, newest first. */
   private static Reaction mine(Reaction one, String me, boolean on) {
     List<String> users = new ArrayList<>(one.userIds());
     users.remove(me);

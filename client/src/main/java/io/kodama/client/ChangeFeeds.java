@@ -17,27 +17,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How far the changes of each room's messages have come. A room stands at one {@code rev}: all that
- * was given out is at least as it was then. Changes that begin there, or before, lead on; where
- * some are missing, those after that place are to be read, and only of messages that are kept.
+ * Tracks the position of each room in its stream of message changes. Thread-safe.
  *
- * <p>They are read over HTTP: an answer on the live connection looks like what comes unasked, and
- * would not tell which messages it leaves out. Any thread.
+ * <p>Each room has a {@code rev}: every delivered message is at least as new as that revision. A
+ * batch that starts at or before it advances the position. After a gap, the missing changes are
+ * fetched, but only for messages that the application retains.
+ *
+ * <p>Fetches use HTTP, because on the WebSocket a response would look like a pushed batch and would
+ * not show which messages it omits.
  */
 final class ChangeFeeds {
 
   private static final Logger LOG = LoggerFactory.getLogger(ChangeFeeds.class);
 
-  /** For a read that failed or brought nothing. */
+  /** Backoff for a fetch that failed or made no progress. */
   private static final Backoff REPEAT = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
 
-  /** Nothing of a room is kept. */
+  /** Indicates that no messages of a room are retained. */
   static final long NOTHING = Long.MAX_VALUE;
 
   /**
-   * Changes to be read.
+   * A request for missing changes.
    *
-   * @param minSeq the oldest message that was kept when it was asked
+   * @param minSeq the oldest retained message at the time of the request
    */
   record Question(String roomId, long afterRev, long minSeq) {}
 
@@ -47,8 +49,8 @@ final class ChangeFeeds {
     long newest;
 
     /**
-     * The last answer ended before the newest change. A message that had changed again was left for
-     * the next one, and with it which reactions to it are the reader's own.
+     * Whether the last response ended before the newest change. A message that changed again is
+     * then deferred to the next response, along with which of its reactions are the user's own.
      */
     boolean isCut;
 
@@ -67,7 +69,7 @@ final class ChangeFeeds {
   private final Map<String, Feed> feeds = new HashMap<>();
   private final Set<Feed> behind = new LinkedHashSet<>();
 
-  /** Places of rooms that have no feed yet. */
+  /** Stored positions of rooms that have no feed yet. */
   private final Map<String, Long> stored = new HashMap<>();
 
   private final Cursors cursors;
@@ -76,9 +78,10 @@ final class ChangeFeeds {
   private final RandomGenerator random;
 
   /**
-   * @param areWanted otherwise rooms stand where they are until somebody wants to hear of changes
-   * @param known rooms of which messages were given out in an earlier life
-   * @param firstKept the oldest message of a room whose changes matter, or {@link #NOTHING}
+   * @param areWanted whether changes are enabled; if not, positions stay unchanged until they are
+   * @param known the rooms with messages delivered in a previous run
+   * @param firstKept returns the oldest message of a room whose changes are needed, or {@link
+   *     #NOTHING}
    */
   ChangeFeeds(
       boolean areWanted,
@@ -95,9 +98,11 @@ final class ChangeFeeds {
   }
 
   /**
-   * A room stood there when a connection began: after all that came before.
+   * Records a room's revision at the start of a connection, which is at least as new as anything
+   * received before.
    *
-   * @return false when it stood further on already: the server was restored from a backup
+   * @return false if the client is ahead of the server, which means that the server was restored
+   *     from a backup
    */
   boolean resume(String roomId, long lastRev) {
     if (!areWanted) {
@@ -119,7 +124,7 @@ final class ChangeFeeds {
     return true;
   }
 
-  /** A room stands there, or did a moment ago. */
+  /** Records a room's latest known revision, which may be slightly out of date. */
   void locate(String roomId, long lastRev) {
     if (!areWanted) {
       return;
@@ -132,7 +137,9 @@ final class ChangeFeeds {
     }
   }
 
-  /** Messages are given out that were read when the room stood there. */
+  /**
+   * Rewinds a room to the revision at which newly delivered messages were read, if that is older.
+   */
   void joined(String roomId, long rev) {
     lock.lock();
     try {
@@ -148,7 +155,7 @@ final class ChangeFeeds {
     }
   }
 
-  /** Changes came unasked; returns whether they lead on, and are to be given out. */
+  /** Accepts pushed changes. Returns whether they advance the position and should be delivered. */
   boolean take(Changes changes) {
     lock.lock();
     try {
@@ -164,7 +171,7 @@ final class ChangeFeeds {
     }
   }
 
-  /** The same for the answer to a question. */
+  /** Accepts fetched changes. Returns whether they advance the position and should be delivered. */
   boolean answered(Question question, Changes changes) {
     lock.lock();
     try {
@@ -173,7 +180,7 @@ final class ChangeFeeds {
         return false;
       }
       feed.asking = false;
-      // Older messages may have come in meanwhile, or some that were read before.
+      // Older messages, or messages read at an older revision, may have arrived during the request.
       boolean isWhole =
           feed.rev >= question.afterRev
               && firstKept.applyAsLong(question.roomId) >= question.minSeq;
@@ -194,7 +201,7 @@ final class ChangeFeeds {
     }
   }
 
-  /** A question could not be answered now. */
+  /** Schedules a retry of a failed request. */
   void failed(Question question, Duration retryAfter) {
     lock.lock();
     try {
@@ -208,7 +215,7 @@ final class ChangeFeeds {
     }
   }
 
-  /** The room is not there for this user; nothing is asked until it is heard of again. */
+  /** Stops fetching for a room that the user cannot access, until it is reported again. */
   void gone(Question question) {
     lock.lock();
     try {
@@ -223,7 +230,7 @@ final class ChangeFeeds {
     }
   }
 
-  /** The room never stood where it was asked: all of it is read anew. */
+  /** Refetches all changes of a room after the server rejected the revision as unknown. */
   void restart(Question question) {
     lock.lock();
     try {
@@ -232,7 +239,7 @@ final class ChangeFeeds {
         feed.asking = false;
         feed.rev = 0;
         feed.newest = 0;
-        behind.add(feed); // wherever it stands
+        behind.add(feed); // fetch regardless of the known revision
         changed.signalAll();
       }
     } finally {
@@ -240,7 +247,7 @@ final class ChangeFeeds {
     }
   }
 
-  /** The connection is gone, and with it every question. */
+  /** Abandons all requests after a disconnect. */
   void disconnected() {
     lock.lock();
     try {
@@ -254,7 +261,7 @@ final class ChangeFeeds {
     }
   }
 
-  /** The next to ask; blocks until there is one. */
+  /** Returns the next request, blocking until one is due. */
   Question next() throws InterruptedException {
     lock.lockInterruptibly();
     try {
@@ -281,7 +288,7 @@ final class ChangeFeeds {
     }
   }
 
-  /** Null when nothing of the room is kept: then it stands where it stands. */
+  /** Returns null and skips to the newest revision if no messages of the room are retained. */
   private @Nullable Question question(Feed feed) {
     long minSeq = firstKept.applyAsLong(feed.roomId);
     if (minSeq == NOTHING) {

@@ -17,16 +17,18 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes that the user wants and the server does not have yet. Those of one message are made
- * one at a time, in the order wanted. Any thread; no promise is completed, and no store called,
- * under the lock of the queue.
+ * Queues message changes until the server has applied them. Changes to one message are sent one at
+ * a time, in order.
+ *
+ * <p>Thread-safe. Futures are never completed, and the store is never called, while the queue's
+ * lock is held.
  */
 final class ChangeQueue {
 
-  /** While the server cannot take changes. */
+  /** Backoff while the server cannot accept changes. */
   private static final Backoff REPEAT = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
 
-  /** A change and what the caller was promised. */
+  /** A change and the future returned to its caller. */
   static final class Entry {
     final Change change;
     final CompletableFuture<Void> promise;
@@ -49,7 +51,7 @@ final class ChangeQueue {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
 
-  /** Held around the store, so that it keeps the order of the queue; taken before {@link #lock}. */
+  /** Guards the store so that its order matches the queue. Acquired before {@link #lock}. */
   private final ReentrantLock storing = new ReentrantLock();
 
   private final ChangeStore store;
@@ -57,7 +59,7 @@ final class ChangeQueue {
   private final RandomGenerator random;
   private final Map<UUID, Entry> entries = new LinkedHashMap<>();
 
-  /** Messages of which a change is on its way. */
+  /** Messages that have a change in flight. */
   private final Set<Place> busy = new HashSet<>();
 
   private boolean allHeld;
@@ -75,7 +77,10 @@ final class ChangeQueue {
     entries.put(entry.change.id(), entry);
   }
 
-  /** Keeps a change to be made; the stage ends when the server has it or never will. */
+  /**
+   * Stores and queues a change. The stage completes when the server applies or permanently rejects
+   * it.
+   */
   CompletionStage<Void> add(Change change) {
     CompletableFuture<Void> promise = new CompletableFuture<>();
     storing.lock();
@@ -120,7 +125,7 @@ final class ChangeQueue {
     }
   }
 
-  /** What is wanted of the messages of a room, in that order. */
+  /** Returns the pending changes of a room, in order. */
   List<Change> of(String roomId) {
     lock.lock();
     try {
@@ -133,7 +138,7 @@ final class ChangeQueue {
     }
   }
 
-  /** The next to make; blocks until there is one. */
+  /** Returns the next change to send, blocking until one is due. */
   Entry next() throws InterruptedException {
     lock.lockInterruptibly();
     try {
@@ -165,9 +170,9 @@ final class ChangeQueue {
   }
 
   /**
-   * It could not be made now, and waits.
+   * Schedules a retry after a temporary failure.
    *
-   * @param retryAfter how long the server wants to be left in peace, by all
+   * @param retryAfter the delay requested by the server, which applies to all changes
    */
   void postpone(Entry entry, Duration retryAfter) {
     lock.lock();
@@ -185,7 +190,7 @@ final class ChangeQueue {
     }
   }
 
-  /** It was made, or refused for good. */
+  /** Removes a change that was applied or permanently rejected. */
   void remove(Entry entry) {
     lock.lock();
     try {
@@ -203,7 +208,7 @@ final class ChangeQueue {
     }
   }
 
-  /** The connection is gone: what was on its way is made again, which changes nothing. */
+  /** Requeues in-flight changes after a disconnect. Repeating a change is idempotent. */
   void disconnected() {
     lock.lock();
     try {
@@ -214,7 +219,7 @@ final class ChangeQueue {
     }
   }
 
-  /** Nothing more is made; what is left stays in the store, which is closed. */
+  /** Stops the queue and closes the store. Pending changes remain in the store. */
   void stop(KodamaException reason) {
     List<Entry> left;
     lock.lock();

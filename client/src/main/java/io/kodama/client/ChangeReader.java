@@ -11,20 +11,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads changes of messages that did not come by themselves, for as long as a connection stands.
- * Several may run at once, each on a thread of its own.
+ * Fetches missed message changes over HTTP for the lifetime of a connection. Several instances may
+ * run concurrently, each on a separate thread.
  */
 final class ChangeReader implements Runnable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ChangeReader.class);
   private static final int PAGE = 200;
 
-  /** What is done with an answer, on the client's thread. */
+  /** Handles responses on the client thread. */
   interface Reader {
 
     void read(Question question, Changes changes);
 
-    /** The room does not stand where it was asked: a backup was restored. */
+    /**
+     * Called when the server does not know the requested revision because it was restored from a
+     * backup.
+     */
     void restored(Question question);
   }
 
@@ -47,7 +50,7 @@ final class ChangeReader implements Runnable {
         read(feeds.next());
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // the connection is gone
+      Thread.currentThread().interrupt(); // the connection has closed
     }
   }
 

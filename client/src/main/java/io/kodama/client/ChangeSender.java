@@ -12,18 +12,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the changes that the user wants, for as long as a connection stands. Several may run at
- * once, each on a thread of its own.
+ * Sends queued message changes over HTTP for the lifetime of a connection. Several instances may
+ * run concurrently, each on a separate thread.
  */
 final class ChangeSender implements Runnable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ChangeSender.class);
 
-  /** What is done with an answer, on the client's thread. */
+  /** Handles responses on the client thread. */
   interface Outcome {
 
     /**
-     * @param present the message as it is now; null when nobody shows it
+     * @param present the current message, or null if no timeline shows it
      */
     void made(Entry entry, @Nullable Post present);
 
@@ -56,7 +56,7 @@ final class ChangeSender implements Runnable {
         make(queue.next());
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // the connection is gone
+      Thread.currentThread().interrupt(); // the connection has closed
     }
   }
 
@@ -80,7 +80,7 @@ final class ChangeSender implements Runnable {
     }
   }
 
-  /** A token that has just ended is renewed; all else is said for good. */
+  /** Returns whether to retry. A 401 is temporary because an expired token is renewed. */
   private static boolean isTemporary(int status) {
     return status >= 500 || status == 429 || status == 408 || status == 401;
   }

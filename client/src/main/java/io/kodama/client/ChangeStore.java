@@ -4,23 +4,23 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Where changes of messages wait until the server has them. The client calls it under a lock of its
- * own, never twice at once, and closes it when it stops.
+ * Stores message changes until the server has applied them. The client never calls it concurrently,
+ * and closes it on stop.
  */
 public interface ChangeStore extends AutoCloseable {
 
-  /** For as long as the process lives. */
+  /** Returns a store that does not survive a restart. */
   static ChangeStore inMemory() {
     return new MemoryChanges();
   }
 
-  /** What was added and not removed, in the order added; called once, at the start. */
+  /** Returns the pending changes in the order added. Called once at startup. */
   List<Change> load();
 
-  /** Returns when it is kept, as well as this store keeps anything. */
+  /** Stores a change. Returns once it is as durable as this store can make it. */
   void add(Change change);
 
-  /** Made, or refused for good; an unknown id is nothing. */
+  /** Removes a change that was applied or permanently rejected. Ignores unknown IDs. */
   void remove(UUID id);
 
   @Override

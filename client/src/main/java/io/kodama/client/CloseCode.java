@@ -1,11 +1,11 @@
 package io.kodama.client;
 
-/** The close codes that mean something to a client. */
+/** The WebSocket close codes that the client handles. */
 public final class CloseCode {
 
   public static final int NORMAL = 1000;
 
-  /** No close frame was seen. */
+  /** The connection ended without a close frame. */
   public static final int ABNORMAL = 1006;
 
   public static final int FRAME_TOO_LARGE = 1009;

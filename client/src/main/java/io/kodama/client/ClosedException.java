@@ -1,6 +1,6 @@
 package io.kodama.client;
 
-/** The client was closed or stopped for good before the call was done. */
+/** Indicates that the client was closed or stopped permanently before the call completed. */
 public final class ClosedException extends KodamaException {
 
   private static final long serialVersionUID = 1L;

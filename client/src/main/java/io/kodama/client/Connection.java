@@ -18,12 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One welcomed connection. The client's thread {@linkplain #read reads} and handles what it reads;
- * a virtual thread of the connection's own writes and keeps the heartbeat.
+ * An established connection. The client thread {@linkplain #read reads} and handles frames. A
+ * dedicated virtual thread writes frames and sends heartbeats.
  *
- * <p>The connection is given up when the server is silent for two heartbeats, which the reader
- * notices, also while the writer is stuck; when it owes an answer for too long, which the writer
- * notices; and when it takes nothing for as long, which the reader notices by what it still hears.
+ * <p>The connection is aborted if the server is silent for two heartbeats (detected by the reader,
+ * even while the writer is blocked), if a response is overdue (detected by the writer), or if a
+ * write blocks for as long (detected by the reader when a frame arrives).
  */
 final class Connection implements WebSocket.Watcher {
 
@@ -31,10 +31,10 @@ final class Connection implements WebSocket.Watcher {
   private static final int BATCH = 64;
   private static final Duration DEFAULT_HEARTBEAT = Duration.ofSeconds(25);
 
-  /** No write is going on. */
+  /** Indicates that no write is in progress. */
   private static final long IDLE = Long.MIN_VALUE;
 
-  /** How long the server may take to answer a goodbye. */
+  /** How long to wait for the server's close frame. */
   private static final long GOODBYE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final FrameCodec codec = new FrameCodec();
@@ -80,30 +80,32 @@ final class Connection implements WebSocket.Watcher {
     writer.start();
   }
 
-  /** Whether it was given up because an answer did not come. */
+  /** Returns whether the connection was aborted because a response timed out. */
   boolean unanswered() {
     return unanswered;
   }
 
-  /** Says goodbye, for good. Any thread. */
+  /** Starts a graceful, final close. Thread-safe. */
   void leave() {
     leaving = true;
     outbound.nudge();
   }
 
-  /** The server asks to reconnect after that long. Until then all goes on. */
+  /**
+   * Schedules the reconnect that the server requested. The connection works normally until then.
+   */
   void moveAfter(Duration delay) {
     moveAt = time.nanoTime() + delay.toNanos();
     outbound.nudge();
   }
 
-  // --- the client's thread
+  // --- client thread
 
   /**
-   * Reads until the end and hands each frame over.
+   * Reads and dispatches frames until the connection ends.
    *
-   * @param afterwards is called after the frames of each message
-   * @throws FrameException when what came makes no sense to the codec or the handler
+   * @param afterwards called after the frames of each WebSocket message
+   * @throws FrameException if the codec or the handler rejects a frame
    */
   Ending read(FrameHandler handler, Runnable afterwards) {
     try {
@@ -122,7 +124,7 @@ final class Connection implements WebSocket.Watcher {
     }
   }
 
-  /** Closes the socket; returns when nothing is written any more. */
+  /** Closes the socket and waits for the writer to stop. */
   void end() throws InterruptedException {
     ending = true;
     socket.close();
@@ -162,7 +164,7 @@ final class Connection implements WebSocket.Watcher {
     outbound.nudge();
   }
 
-  // --- the writer
+  // --- writer thread
 
   private void write() {
     try {

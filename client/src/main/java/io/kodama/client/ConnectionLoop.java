@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The life of a client, on its thread: connect, serve, wait, again, until it is over. All calls of
- * the listener are made here.
+ * The client thread's main loop: connects, serves the connection, backs off and reconnects until
+ * the client stops. All listener calls are made on this thread.
  */
 final class ConnectionLoop implements Runnable {
 
@@ -41,8 +41,8 @@ final class ConnectionLoop implements Runnable {
   private static final int DEFAULT_MAX_CONTENT = 4_000;
 
   /**
-   * So many moves in a row are an upgrade of as many gateways, and cost no wait; after that a fleet
-   * that only sends on is not to be met without pause.
+   * This many consecutive server-requested reconnects skip the backoff, as in a rolling upgrade.
+   * After that, normal backoff applies, so that a cluster that keeps redirecting is not flooded.
    */
   private static final int MAX_MOVES = 3;
 
@@ -64,7 +64,7 @@ final class ConnectionLoop implements Runnable {
   private int failures;
   private int moves;
 
-  /** What the server said instead of a welcome. */
+  /** The error message that the server sent instead of a welcome. */
   private String refusal = "";
 
   ConnectionLoop(Settings settings, Outbound outbound, RoomNews news, Audience audience) {
@@ -86,7 +86,7 @@ final class ConnectionLoop implements Runnable {
     return online;
   }
 
-  /** Ends whatever goes on. Any thread; idempotent. */
+  /** Starts closing the client. Thread-safe and idempotent. */
   void close() {
     closing.countDown();
     tokens.stop();
@@ -99,7 +99,7 @@ final class ConnectionLoop implements Runnable {
     }
   }
 
-  /** Does not wait for the server's goodbye any longer. Any thread. */
+  /** Closes the socket without waiting for the server's close frame. Thread-safe. */
   void abort() {
     WebSocket half = socket;
     if (half != null) {
@@ -107,7 +107,9 @@ final class ConnectionLoop implements Runnable {
     }
   }
 
-  /** The longest content in code points, as far as it is known. */
+  /**
+   * Returns the maximum content length in code points, or the default until the server reports it.
+   */
   int maxContent() {
     return maxContent;
   }
@@ -176,7 +178,7 @@ final class ConnectionLoop implements Runnable {
     return new Ending.Over(Reason.CLOSED, "closed by the application");
   }
 
-  // --- one attempt
+  // --- connection attempt
 
   private Ending attempt(Target target) throws InterruptedException {
     AccessToken token;
@@ -240,7 +242,7 @@ final class ConnectionLoop implements Runnable {
         settings.random());
   }
 
-  /** The first message that has a welcome, or anything but a refusal, in it. */
+  /** Reads until a message contains a welcome or any frame other than an error. */
   private Greeting greeting(WebSocket opened) throws IOException {
     Greeting greeting = new Greeting();
     opened.readTimeout(settings.time().realTime(settings.network().answerTimeout()));
@@ -249,14 +251,15 @@ final class ConnectionLoop implements Runnable {
       codec.parsePosts(opened.receive(new WebSocket.Watcher() {}), greeting);
       for (ServerFrame.Refusal refused : greeting.takeRefusals()) {
         refusal = refused.message();
-        audience.failed(Outbound.refusal(refused)); // the close that follows says what to do
+        audience.failed(
+            Outbound.refusal(refused)); // the close code that follows determines the next step
       }
     }
     opened.readTimeout(Duration.ZERO);
     return greeting;
   }
 
-  // --- one connection
+  // --- established connection
 
   private Ending serve(
       Target target, WebSocket opened, AccessToken token, Welcome welcome, Greeting greeting)
@@ -312,7 +315,7 @@ final class ConnectionLoop implements Runnable {
     }
   }
 
-  /** Starts what is done over HTTP while the connection stands. */
+  /** Starts the HTTP tasks that run for the lifetime of the connection. */
   private void workBeside(Target target, Welcome welcome, Arrivals arrivals, Executor threads) {
     Supplier<PostApi> api = () -> http.api(target).posts();
     news.workBeside(api, arrivals, threads);
@@ -321,7 +324,7 @@ final class ConnectionLoop implements Runnable {
     }
   }
 
-  // --- the end
+  // --- shutdown
 
   private void stop(Ending.Over over) {
     KodamaException reason =

@@ -5,37 +5,38 @@ import java.net.URI;
 import java.time.Duration;
 
 /**
- * Where the connection stands: {@link Connecting} → {@link Online} → {@link Waiting} → {@link
- * Connecting} … until {@link Stopped}, which is the last.
+ * The state of the connection: {@link Connecting} → {@link Online} → {@link Waiting} → {@link
+ * Connecting} and so on, until the terminal state {@link Stopped}.
  */
 public sealed interface ConnectionState {
 
-  /** Opening a socket to that server, or awaiting its welcome. */
+  /** The client is opening a socket to this server or waiting for its welcome. */
   record Connecting(URI uri) implements ConnectionState {}
 
   record Online(ServerFrame.Welcome welcome) implements ConnectionState {}
 
   /**
-   * Between two attempts.
+   * The client is waiting before the next attempt.
    *
-   * @param closeCode how the last connection ended; 1006 without a close frame or when it never
-   *     opened
-   * @param cause for people; what the server said when it did not welcome the client, such as that
-   *     too many devices of this user are connected (1013): it gets in when one of them has gone
+   * @param closeCode the close code of the last connection; 1006 if there was no close frame or it
+   *     never opened
+   * @param cause a human-readable reason, including the server's message if it rejected the client.
+   *     For example, with code 1013 the user has too many connected devices, and the client
+   *     connects once one disconnects.
    */
   record Waiting(Duration delay, int closeCode, String cause) implements ConnectionState {}
 
-  /** Over; the client does not come back. */
+  /** The client has stopped and does not reconnect. */
   record Stopped(Reason reason, String cause) implements ConnectionState {}
 
   enum Reason {
     /** {@code close()} was called. */
     CLOSED,
-    /** A newer connection of the same device took over. */
+    /** A newer connection of the same device replaced this one. */
     REPLACED,
-    /** The server takes no token that the supplier has. */
+    /** The server accepts no token that the supplier can provide. */
     UNAUTHENTICATED,
-    /** The client itself failed; the cause says how. */
+    /** The client failed with an internal error, described by the cause. */
     FAILED
   }
 }

@@ -3,26 +3,29 @@ package io.kodama.client;
 import java.util.Map;
 
 /**
- * How far the listener has come in each room: the highest {@code seq} that it has returned from.
- * After a crash a message whose {@code put} was lost comes again. Any thread. The client closes it
- * when it stops.
+ * Stores the listener's position in each room: the highest {@code seq} for which the listener has
+ * returned. If a crash loses a {@code put}, that message is delivered again.
+ *
+ * <p>Implementations must be thread-safe. The client closes the store on stop.
  */
 public interface Cursors extends AutoCloseable {
 
-  /** For as long as the process lives. */
+  /** Returns a store that does not survive a restart. */
   static Cursors inMemory() {
     return new MemoryCursors();
   }
 
-  /** All that is known; called once, at the start. */
+  /** Returns all stored positions. Called once at startup. */
   Map<String, Long> load();
 
   void put(String roomId, long seq);
 
   /**
-   * How far the listener has come in what becomes of messages: the highest {@code rev} of each room
-   * that it has returned from. In a room of {@link #load} that is not here it hears all of it anew;
-   * so it is with every restart where a store does not keep them.
+   * Returns the listener's position in each room's message changes: the highest {@code rev} for
+   * which it has returned.
+   *
+   * <p>For a room that is in {@link #load} but missing here, all changes are delivered again. This
+   * happens on every restart if the store does not persist revisions.
    */
   default Map<String, Long> loadRevs() {
     return Map.of();

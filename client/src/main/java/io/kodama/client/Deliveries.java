@@ -7,10 +7,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which messages the application was given. The server is told, so that it need not notify the user
- * of them elsewhere: the newest of each room, of {@value #AT_ONCE} rooms a second at most. Nothing
- * is repeated; what is lost costs a notification too many. Not thread-safe: {@link Outbound} has
- * the lock.
+ * Queues delivery receipts, which let the server skip notifications for messages that the
+ * application has received.
+ *
+ * <p>Reports the newest message per room, for at most {@value #AT_ONCE} rooms per second. Receipts
+ * are not retried; a lost one only causes an extra notification. Not thread-safe: guarded by {@link
+ * Outbound}.
  */
 final class Deliveries {
 
@@ -34,7 +36,7 @@ final class Deliveries {
     unsaid.clear();
   }
 
-  /** The next to say; null when there is none now. */
+  /** Returns the next frame to send, or null if none is due. */
   @Nullable ClientFrame next(long now) {
     if (unsaid.isEmpty() || isPaused(now)) {
       return null;
@@ -54,7 +56,7 @@ final class Deliveries {
     return paused;
   }
 
-  /** When there will be more to say, by {@link System#nanoTime}. */
+  /** Returns the {@link System#nanoTime} at which the next frame is due. */
   long deadline(long now) {
     return unsaid.isEmpty() ? Outbox.NEVER : paused ? pausedAt + PAUSE_NANOS : now;
   }

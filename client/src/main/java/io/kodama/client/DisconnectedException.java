@@ -1,6 +1,6 @@
 package io.kodama.client;
 
-/** The connection was lost, or there was none, and this kind of call is not repeated. */
+/** Indicates that the connection was lost or unavailable during a call that is not retried. */
 public final class DisconnectedException extends KodamaException {
 
   private static final long serialVersionUID = 1L;

@@ -3,29 +3,29 @@ package io.kodama.client;
 import io.kodama.client.ConnectionState.Reason;
 import java.time.Duration;
 
-/** How a connection, or the attempt at one, ended, and whether the client comes back. */
+/** How a connection or connection attempt ended, which determines whether the client reconnects. */
 sealed interface Ending {
 
   /**
-   * It was lost, or never was: again, after a backoff.
+   * The connection was lost or never opened. The client reconnects after a backoff.
    *
-   * @param atLeast what the server wants to be left in peace
-   * @param freshToken whether the token was refused
+   * @param atLeast the minimum delay requested by the server
+   * @param freshToken whether the server rejected the token
    */
   record Lost(int closeCode, String cause, Duration atLeast, boolean freshToken)
       implements Ending {}
 
-  /** The server asked to reconnect, at a moment that it has chosen. */
+  /** The server requested a reconnect after the given delay. */
   record Sent(int closeCode, Duration delay) implements Ending {}
 
-  /** Not again. */
+  /** The client stops and does not reconnect. */
   record Over(Reason reason, String cause) implements Ending {}
 
   static Ending lost(String cause) {
     return new Lost(CloseCode.ABNORMAL, cause, Duration.ZERO, false);
   }
 
-  /** What a close code means. */
+  /** Maps a close code to its outcome. */
   static Ending closed(int code, String reason) {
     String cause = reason.isEmpty() ? "closed with " + code : reason;
     return switch (code) {

@@ -11,17 +11,18 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The live events that are to be sent, in the order of the calls. They are gone with the
- * connection, but for the values that it keeps in rooms: the server takes those away with it, and
- * so the next one says them again, {@value #AT_ONCE} a second. Not thread-safe: {@link Outbound}
- * has the lock.
+ * Queues outgoing live events in call order.
+ *
+ * <p>Queued events are dropped on disconnect. Connection-scoped retained values are the exception:
+ * the server removes them with the connection, so the next connection resends them, {@value
+ * #AT_ONCE} per second. Not thread-safe: guarded by {@link Outbound}.
  */
 final class EventQueue {
 
   private static final int MAX_WAITING = 256;
   private static final int MAX_OWN = 1_000;
 
-  /** Leaves room for new ones: the server takes 50 a second. */
+  /** Leaves capacity for new events: the server accepts 50 per second. */
   private static final int AT_ONCE = 20;
 
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -30,17 +31,17 @@ final class EventQueue {
 
   private final ArrayDeque<ClientFrame.Event> waiting = new ArrayDeque<>();
 
-  /** The values that this client keeps in rooms for as long as it is there, the oldest first. */
+  /** This client's connection-scoped retained values, oldest first. */
   private final LinkedHashMap<Key, ClientFrame.Event> own = new LinkedHashMap<>();
 
-  /** Of those, the ones to be said again. */
+  /** The retained values that must be resent. */
   private final Set<Key> again = new LinkedHashSet<>();
 
   private int said;
   private long notBefore = Long.MIN_VALUE;
 
   /**
-   * @return whether it will be sent on the present connection, if that lasts
+   * @return whether the event was queued for the current connection
    */
   boolean add(ClientFrame.Event event, boolean connected) {
     boolean goes = connected && waiting.size() < MAX_WAITING;
@@ -77,7 +78,7 @@ final class EventQueue {
     again.clear();
   }
 
-  /** The next to say; null when there is none now. */
+  /** Returns the next frame to send, or null if none is due. */
   @Nullable ClientFrame next(long now) {
     ClientFrame.Event event = waiting.poll();
     if (event != null || again.isEmpty() || now < notBefore) {
@@ -98,9 +99,9 @@ final class EventQueue {
   }
 
   /**
-   * The server refused an event of that name.
+   * Handles the server's rejection of an event.
    *
-   * @return whether it is one that is said again
+   * @return whether the event will be resent
    */
   boolean refused(String roomId, String name, boolean temporary, long retryAt) {
     Key key = new Key(roomId, name);

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What the server says first: a welcome, or why there is none, and what came with it. */
+/**
+ * Collects the first frames of a connection: the welcome or the errors sent instead, and any frames
+ * batched with them.
+ */
 final class Greeting implements FrameHandler {
 
   private final List<ServerFrame.Refusal> refusals = new ArrayList<>();
@@ -21,29 +24,29 @@ final class Greeting implements FrameHandler {
   private ServerFrame.@Nullable Welcome welcome;
   private Map<String, Long> revs = Map.of();
 
-  /** Null when something else came first, or nothing yet. */
+  /** Returns the welcome, or null if it has not arrived or another frame came first. */
   ServerFrame.@Nullable Welcome welcome() {
     return welcome;
   }
 
-  /** Where changes of messages stand in the rooms of the welcome. */
+  /** Returns the change revision of each room in the welcome. */
   Map<String, Long> revs() {
     return revs;
   }
 
-  /** Whether there is anything but refusals. */
+  /** Returns whether any frame other than an error has arrived. */
   boolean isOver() {
     return welcome != null || !more.isEmpty();
   }
 
-  /** Those that came since this was asked last. */
+  /** Returns and clears the errors received so far. */
   List<ServerFrame.Refusal> takeRefusals() {
     List<ServerFrame.Refusal> taken = List.copyOf(refusals);
     refusals.clear();
     return taken;
   }
 
-  /** Says again what came after the welcome. */
+  /** Replays the frames that followed the welcome. */
   void replay(FrameHandler handler) {
     more.forEach(frame -> frame.accept(handler));
   }

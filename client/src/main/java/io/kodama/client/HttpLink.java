@@ -7,7 +7,7 @@ import java.net.http.HttpClient;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP API beside the live connection, made when it is needed first. Any thread. */
+/** Provides the HTTP API for the WebSocket client, creating the HTTP client lazily. Thread-safe. */
 final class HttpLink implements AutoCloseable {
 
   private final Supplier<String> token;
@@ -17,7 +17,7 @@ final class HttpLink implements AutoCloseable {
     this.token = token;
   }
 
-  /** The API of the server to which a connection leads. */
+  /** Returns the API of the given server. */
   synchronized KodamaApi api(Target target) {
     HttpClient client = http;
     if (client == null) {

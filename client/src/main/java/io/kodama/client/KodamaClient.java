@@ -22,26 +22,25 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A live connection to Kodama that stays: it reconnects, takes up where it was, sends each message
- * until the server has it, and hands every message of every room to one {@link KodamaListener}, in
- * order and once.
+ * A self-healing WebSocket client for Kodama. It reconnects, resumes from its last position,
+ * retries each message until it is acked, and delivers every message of every room to one {@link
+ * KodamaListener}, once and in order.
  *
- * <p>Threads: each client has a virtual thread of its own, which reads, calls the listener, and
- * completes the stages that are returned here; a slow listener makes it read less. A second one
- * writes. Every method may be called on any thread, the listener's too, and blocks only where it
- * says so.
+ * <p>Each client has a virtual thread that reads frames, calls the listener and completes the
+ * returned stages, so a slow listener applies backpressure. A second thread writes. All methods may
+ * be called from any thread, including the listener's, and block only where documented.
  */
 public final class KodamaClient implements AutoCloseable {
 
   private static final Duration CLOSE_WAIT = Duration.ofSeconds(3);
 
-  /** More than a page of 200 messages of 4,000 characters in their longest escape. */
+  /** Exceeds a page of 200 messages of 4,000 characters with worst-case escaping. */
   private static final int MAX_MESSAGE_BYTES = 16 * 1024 * 1024;
 
   private static final int MAX_WATCHED = 1_000;
   private static final int MAX_NAME = 64;
 
-  /** In characters of an event's JSON; the server takes less. */
+  /** Maximum length of an event's JSON data, in characters. The server's limit is lower. */
   private static final int MAX_DATA = 64 * 1024;
 
   private final Outbound outbound;
@@ -76,48 +75,47 @@ public final class KodamaClient implements AutoCloseable {
   }
 
   /**
-   * A client to be set up.
+   * Returns a builder for a client.
    *
    * @param server {@code http(s)://host:port}
-   * @param deviceId names this installation, 1 to 64 of {@code A-Z a-z 0-9 . _ : -}; a newer
-   *     connection of the same device replaces the older for good
+   * @param deviceId identifies this installation: 1 to 64 characters from {@code A-Z a-z 0-9 . _ :
+   *     -}. A newer connection of the same device permanently replaces the older one.
    */
   public static Builder builder(URI server, TokenSupplier tokens, String deviceId) {
     return new Builder(server, tokens, deviceId);
   }
 
   /**
-   * Sends a text. Repeated until the server has it, over any number of connections, always as the
-   * same message; those of one room are stored in the order of these calls. Blocks for as long as
-   * the outbox store needs to keep it.
+   * Sends a text message. The message is retried with the same ID, across reconnects, until it is
+   * acked. Messages to one room are stored in call order. Blocks while the outbox store saves the
+   * message.
    *
-   * @return ends with the ack, after which the message can no longer be lost; or with {@link
-   *     RefusedException}, {@link OutboxFullException}, the outbox store's own failure, or, when
-   *     the client stops first, {@link ClosedException} or {@link UnauthenticatedException}: then
-   *     the message stays in the store, for the next client that is opened on it
+   * @return a stage that completes with the ack, after which the message is durable. It fails with
+   *     {@link RefusedException}, {@link OutboxFullException} or the outbox store's exception. If
+   *     the client stops first, it fails with {@link ClosedException} or {@link
+   *     UnauthenticatedException}, and the message stays in the store for the next client.
    */
   public CompletionStage<Ack> send(String roomId, String content) {
     return send(UUID.randomUUID(), roomId, content, "text");
   }
 
   /**
-   * The same with a type, and with an id of the caller's own: repeating a call with the same id is
-   * the same message.
+   * Sends a message with a type and a caller-supplied ID. Calls with the same ID are idempotent.
    */
   public CompletionStage<Ack> send(
       UUID clientId, String roomId, String content, String messageType) {
     return send(NewPost.to(roomId, content).withClientId(clientId).withType(messageType));
   }
 
-  /** The same with how the message stands to others: as an answer, in a thread, quietly. */
+  /** Sends a message with options, such as a reply, a thread or no notification. */
   public CompletionStage<Ack> send(NewPost post) {
     RefusedException refused = verdict(post);
     return refused == null ? outbound.send(post) : CompletableFuture.failedStage(refused);
   }
 
   /**
-   * What the server could not refuse by its name: a frame that is too long ends the connection, and
-   * would end the next one, and a lone surrogate would arrive as something else.
+   * Checks for errors that the server could not report per message. An oversized frame would close
+   * this connection and every later one, and a lone surrogate would arrive altered.
    */
   private @Nullable RefusedException verdict(String content) {
     if (content.codePointCount(0, content.length()) > loop.maxContent()) {
@@ -138,12 +136,12 @@ public final class KodamaClient implements AutoCloseable {
   }
 
   /**
-   * Changes a message: at once in the {@linkplain #timeline timelines}, on the server as soon as
-   * there is a connection, in the order of these calls for each message. Blocks for as long as the
-   * change store needs to keep it.
+   * Changes a message. The change appears immediately in the {@linkplain #timeline timelines} and
+   * is sent when connected, in call order per message. Blocks while the change store saves it.
    *
-   * @return ends when the server has it; or with {@link ProblemException} when it was refused, and
-   *     timelines show the message as it is; or as {@link #send} does
+   * @return a stage that completes when the server has applied the change. It fails with {@link
+   *     ProblemException} if the change is rejected, in which case timelines revert, or as
+   *     described for {@link #send}.
    */
   public CompletionStage<Void> change(Change change) {
     RefusedException refused = verdict(change.text());
@@ -156,11 +154,12 @@ public final class KodamaClient implements AutoCloseable {
   }
 
   /**
-   * Follows a room for a screen, until it is closed or the client stops.
+   * Opens a live view of a room, which stays current until it is closed or the client stops.
    *
-   * @param listener is called after each change of what there is to see, on the thread that brought
-   *     it; it must be quick
-   * @throws IllegalStateException unless the client {@linkplain Builder#changes hears of changes}
+   * @param listener called after each visible change, on the thread that caused it; must return
+   *     quickly
+   * @throws IllegalStateException unless the client was built with {@linkplain Builder#changes
+   *     changes enabled}
    */
   public Timeline timeline(String roomId, Runnable listener) {
     if (!hearsChanges) {
@@ -169,18 +168,19 @@ public final class KodamaClient implements AutoCloseable {
     return timelines.open(roomId, listener);
   }
 
-  /** Messages that were sent and not yet acked. */
+  /** Returns the number of sent messages that are not yet acked. */
   public int pending() {
     return outbound.pending();
   }
 
   /**
-   * A page of a room's history: what comes after that {@code seq}. It goes to the caller only.
+   * Fetches a page of a room's history after the given {@code seq}. The page is not passed to the
+   * listener.
    *
    * @param limit 1 to 200
-   * @return ends with the page, or with {@link DisconnectedException}, {@link
-   *     RequestTimeoutException}, {@link RefusedException}, {@link TooManyRequestsException}, or
-   *     what ended the client
+   * @return a stage that completes with the page, or fails with {@link DisconnectedException},
+   *     {@link RequestTimeoutException}, {@link RefusedException}, {@link TooManyRequestsException}
+   *     or the exception that stopped the client
    */
   public CompletionStage<ServerFrame.SyncPage> history(String roomId, long afterSeq, int limit) {
     if (afterSeq < 0 || limit < 1 || limit > Questions.MAX_PAGE) {
@@ -190,18 +190,21 @@ public final class KodamaClient implements AutoCloseable {
     return outbound.history(roomId, afterSeq, limit);
   }
 
-  /** Moves the user's read marker forward; said again after a reconnect until the server has it. */
+  /**
+   * Moves the user's read marker forward. Resent after a reconnect until the server confirms it.
+   */
   public void read(String roomId, long seq) {
     outbound.signal(signals -> signals.mark(roomId, seq));
   }
 
-  /** Says that the user types, or has stopped; not said when there is no connection. */
+  /** Sends a typing indicator. Dropped while disconnected. */
   public void typing(String roomId, boolean isTyping) {
     outbound.typing(roomId, isTyping);
   }
 
   /**
-   * Whose presence to hear of, in place of the list before; said again after a reconnect.
+   * Subscribes to the presence of these users, replacing the previous list. Restored after a
+   * reconnect.
    *
    * @param userIds at most 1,000
    */
@@ -214,36 +217,37 @@ public final class KodamaClient implements AutoCloseable {
   }
 
   /**
-   * Hears the live events of a room, over any number of connections, until the handle is closed:
-   * first the values that are kept there, then what comes. After an absence it hears which values
-   * are others now, or {@linkplain LiveEvent#isGone gone}.
+   * Subscribes to a room's live events, across reconnects, until the handle is closed. The listener
+   * first receives the retained values, then new events. After a reconnect, it receives the values
+   * that changed or were {@linkplain LiveEvent#isGone removed}.
    *
-   * @throws IllegalStateException past 100 rooms
+   * @throws IllegalStateException if more than 100 rooms would be watched
    */
   public Watch watch(String roomId, LiveEventListener listener) {
     checkName(roomId);
     Watch watch = new Watch(roomId, listener, ended -> outbound.watched(rooms -> rooms.end(ended)));
     if (outbound.watched(rooms -> rooms.begin(watch))) {
-      outbound.ping(); // the answer wakes the thread that tells
+      outbound.ping(); // the pong wakes the client thread, which calls the listener
     }
     return watch;
   }
 
-  /** {@link #sendEvent(String, String, String, Keep)} of something that passes. */
+  /**
+   * Sends a live event that is not retained. See {@link #sendEvent(String, String, String, Keep)}.
+   */
   public boolean sendEvent(String roomId, String name, String data) {
     return sendEvent(roomId, name, data, null);
   }
 
   /**
-   * Tells everybody who watches a room, this client too. At most once, and nobody says whether it
-   * arrived: what must not be lost is a message.
+   * Sends a live event to all watchers of a room, including this client. Delivery is at most once
+   * and unacknowledged; use a message for data that must not be lost.
    *
-   * @param data JSON of at most 4 KiB; {@code null} takes a kept value away
-   * @param keep null when it passes
-   * @return false when there is no connection, or too much waits: it is gone then, but for a value
-   *     that is kept {@link Keep#HERE}, whose newest state is sent with the next connection, and
-   *     with each one after that
-   * @throws IllegalArgumentException when the data are not JSON, or far too long
+   * @param data JSON of at most 4 KiB; the JSON value {@code null} removes a retained value
+   * @param keep how long the server retains the value, or null not to retain it
+   * @return false if the event was dropped because the client is disconnected or the queue is full.
+   *     The latest state of a {@link Keep#HERE} value is still sent on every later connection.
+   * @throws IllegalArgumentException if the data is not JSON or is far too long
    */
   public boolean sendEvent(String roomId, String name, String data, @Nullable Keep keep) {
     checkName(roomId);
@@ -255,7 +259,7 @@ public final class KodamaClient implements AutoCloseable {
     return outbound.event(event);
   }
 
-  /** What is too long would make a frame too large, which ends the connection. */
+  /** Rejects long names, because an oversized frame would close the connection. */
   private static void checkName(String name) {
     if (name.length() > MAX_NAME) {
       throw new IllegalArgumentException("no room or event has such a long name: " + name);
@@ -266,14 +270,16 @@ public final class KodamaClient implements AutoCloseable {
     return loop.state();
   }
 
-  /** Ends with the welcome, now or when there is a connection; fails when the client stops. */
+  /**
+   * Returns a stage that completes with the welcome once connected, or fails if the client stops.
+   */
   public CompletionStage<ServerFrame.Welcome> online() {
     return loop.online().minimalCompletionStage();
   }
 
   /**
-   * Says goodbye and stops; every stage that is open ends. Blocks until that is done, within some
-   * seconds, unless called on the client's own thread. Idempotent.
+   * Closes the connection, stops the client and completes all pending stages. Blocks for up to a
+   * few seconds, unless called on the client thread. Idempotent.
    */
   @Override
   public void close() {
@@ -290,7 +296,7 @@ public final class KodamaClient implements AutoCloseable {
     }
   }
 
-  /** The settings of a client; each has a default. Not thread-safe. */
+  /** Configures a client. Every setting has a default. Not thread-safe. */
   public static final class Builder {
 
     private final TokenSupplier tokens;
@@ -322,7 +328,7 @@ public final class KodamaClient implements AutoCloseable {
       this.deviceId = deviceId;
     }
 
-    /** Several servers instead of one: after a failure the next is tried. */
+    /** Sets several servers. After a failure, the client tries the next one. */
     public Builder servers(List<URI> all) {
       this.servers = List.copyOf(all);
       return this;
@@ -333,29 +339,30 @@ public final class KodamaClient implements AutoCloseable {
       return this;
     }
 
-    /** Where messages wait until they are acked; in memory unless said otherwise. */
+    /** Sets the store for unacked messages. The default is in memory. */
     public Builder outbox(OutboxStore store) {
       this.outbox = store;
       return this;
     }
 
-    /** Where changes of messages wait until they are made; in memory unless said otherwise. */
+    /** Sets the store for pending message changes. The default is in memory. */
     public Builder changeStore(ChangeStore store) {
       this.changeStore = store;
       return this;
     }
 
-    /** Has the listener hear what becomes of messages, and allows timelines. */
+    /** Enables delivery of message changes to the listener, and timelines. */
     public Builder changes() {
       return changes(room -> 1);
     }
 
     /**
-     * The same for an application that does not keep all messages: after an absence it hears only
-     * what became of those that it has.
+     * Enables message changes for an application that retains only some messages. After a
+     * reconnect, only changes to the retained messages are fetched.
      *
-     * @param firstKept the {@code seq} of the oldest message of a room that matters; {@link
-     *     Long#MAX_VALUE} for none, which leaves the timelines. Asked on any thread; must be quick
+     * @param firstKept returns the {@code seq} of a room's oldest retained message, or {@link
+     *     Long#MAX_VALUE} if only timelines need changes. Called from any thread; must return
+     *     quickly.
      */
     public Builder changes(ToLongFunction<String> firstKept) {
       this.changes = true;
@@ -363,28 +370,30 @@ public final class KodamaClient implements AutoCloseable {
       return this;
     }
 
-    /** Where it is kept how far the listener has come; in memory unless said otherwise. */
+    /** Sets the store for the listener's position in each room. The default is in memory. */
     public Builder cursors(Cursors store) {
       this.cursors = store;
       return this;
     }
 
-    /** Where the listener begins in a room without a cursor; with the next message by default. */
+    /**
+     * Sets where the listener starts in a room without a cursor. The default is the next message.
+     */
     public Builder start(Start where) {
       this.start = where;
       return this;
     }
 
     /**
-     * The waits between connections. One that stood as long as the cap begins anew; the default is
-     * {@link Backoff#DEFAULT}.
+     * Sets the reconnect backoff, which resets after a connection lasts as long as its cap. The
+     * default is {@link Backoff#DEFAULT}.
      */
     public Builder backoff(Backoff newBackoff) {
       this.backoff = newBackoff;
       return this;
     }
 
-    /** Most messages in the outbox, past which sending is refused; 1,000 by default. */
+    /** Sets the outbox capacity, beyond which sends are rejected. The default is 1,000. */
     public Builder maxPending(int messages) {
       this.bounds =
           new Settings.Bounds(
@@ -392,7 +401,9 @@ public final class KodamaClient implements AutoCloseable {
       return this;
     }
 
-    /** Most messages on their way to be acked, in all rooms; 64 by default. */
+    /**
+     * Sets the maximum number of unacked messages in flight, across all rooms. The default is 64.
+     */
     public Builder maxInFlight(int messages) {
       this.bounds =
           new Settings.Bounds(
@@ -401,9 +412,8 @@ public final class KodamaClient implements AutoCloseable {
     }
 
     /**
-     * The same in one room; 1 by default, and only then is the order of a room kept whatever
-     * happens: with more, a message may be refused as busy and repeated after one that was already
-     * on its way behind it.
+     * Sets the maximum number of unacked messages in flight per room. Only the default of 1
+     * guarantees order: with more, a message rejected as busy may be retried after a later one.
      */
     public Builder maxInFlightPerRoom(int messages) {
       this.bounds =
@@ -412,7 +422,10 @@ public final class KodamaClient implements AutoCloseable {
       return this;
     }
 
-    /** Most live messages kept while what is before them is fetched; 1,024 by default. */
+    /**
+     * Sets the maximum number of live messages buffered while a gap is fetched. The default is
+     * 1,024.
+     */
     public Builder maxAhead(int messages) {
       this.bounds =
           new Settings.Bounds(
@@ -420,34 +433,37 @@ public final class KodamaClient implements AutoCloseable {
       return this;
     }
 
-    /** How long a socket may take to open, TLS and upgrade included; 10 s by default. */
+    /** Sets the connect timeout, including TLS and the WebSocket upgrade. The default is 10 s. */
     public Builder connectTimeout(Duration timeout) {
       this.connectTimeout = timeout;
       return this;
     }
 
     /**
-     * How long the server may take over one answer before the connection is given up, and the
-     * supplier over a token; 30 s by default.
+     * Sets how long to wait for a server response before reconnecting, and for the token supplier.
+     * The default is 30 s.
      */
     public Builder answerTimeout(Duration timeout) {
       this.answerTimeout = timeout;
       return this;
     }
 
-    /** The local address to connect from; the system's choice by default. */
+    /** Sets the local address to connect from. By default, the system chooses. */
     public Builder localAddress(InetAddress address) {
       this.from = address;
       return this;
     }
 
-    /** Trust and keys for {@code https}; the system's by default. */
+    /** Sets the TLS context for {@code https}. The default is the system's. */
     public Builder tls(SSLContext context) {
       this.tls = context;
       return this;
     }
 
-    /** For jitter and masks; thread-safe. A {@link SecureRandom} by default. */
+    /**
+     * Sets the thread-safe generator for jitter and WebSocket masks. The default is a {@link
+     * SecureRandom}.
+     */
     public Builder random(RandomGenerator newRandom) {
       this.random = newRandom;
       return this;
@@ -460,8 +476,8 @@ public final class KodamaClient implements AutoCloseable {
     }
 
     /**
-     * Loads the stores, and begins to connect; does not wait for the connection. A client is
-     * connected once: its stores are closed with it.
+     * Loads the stores and starts connecting, without waiting for the connection. Call only once,
+     * because the stores are closed with the client.
      */
     public KodamaClient connect() {
       List<Target> targets =

@@ -1,6 +1,6 @@
 package io.kodama.client;
 
-/** Why a call on the live client did not succeed. */
+/** The base class of failures reported by the WebSocket client. */
 public abstract sealed class KodamaException extends RuntimeException
     permits ClosedException,
         OutboxFullException,

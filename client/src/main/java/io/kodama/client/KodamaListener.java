@@ -8,49 +8,54 @@ import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.http.ProblemException;
 
 /**
- * What an application hears. All calls of one client come on one thread, in order; a slow one makes
- * the client read less from the socket. It must not wait for a future of the same client: the
- * answer may be behind the pause. What it throws goes to {@link #onError}.
+ * Receives a client's events.
+ *
+ * <p>All calls for one client are made in order on one thread, and a slow listener slows reading
+ * from the socket. A listener must not block on a future of the same client, because that thread
+ * also completes it. Exceptions are passed to {@link #onError}.
  */
 public interface KodamaListener {
 
-  /** The next message of a room: strictly by {@code seq}, none left out, each once. */
+  /**
+   * Called with the next message of a room, in {@code seq} order, exactly once and without gaps.
+   */
   default void onMessage(Message message) {}
 
   /**
-   * The same with all that became of the message until now, and how it stands to others. Whoever
-   * overrides it need not have {@link #onMessage}, to which it leads.
+   * Called with the next message, including its current edits, reactions and relations. The default
+   * implementation calls {@link #onMessage}.
    */
   default void onPost(Post post) {
     onMessage(post.message());
   }
 
   /**
-   * Messages that came before were edited, deleted, reacted to, answered or pinned: these are their
-   * present states. Of each the one with the higher {@code rev} holds, which {@link Post#updated}
-   * finds; some may come twice, or be older than what the application keeps. Who takes all of them
-   * has what reading the room anew gives, also after an absence. Only for clients {@linkplain
-   * KodamaClient.Builder#changes that want them}.
+   * Called with the current state of previously delivered messages that were edited, deleted,
+   * reacted to, replied to or pinned. Requires {@linkplain KodamaClient.Builder#changes changes to
+   * be enabled}.
+   *
+   * <p>States may be repeated or stale; the higher {@code rev} wins, as implemented by {@link
+   * Post#updated}. Applying all of them gives the same result as reloading the room, even after a
+   * disconnect.
    */
   default void onChanges(Changes changes) {}
 
   /**
-   * The server did not make a change of {@link KodamaClient#change}, and will not: timelines show
-   * the message as it is.
+   * Called when the server permanently rejects a {@link KodamaClient#change}. Timelines revert to
+   * the server's state.
    */
   default void onRefused(Change change, ProblemException reason) {}
 
   /**
-   * The server was restored from a backup, and a room ends before what {@link #onMessage} was given
-   * of it, or of what became of messages: from some place on, others stand there, or none. Whoever
-   * keeps messages reads them again with {@link KodamaClient#history}; the next that is given comes
-   * after {@code lastSeq}.
+   * Called when the server was restored from a backup that is older than the messages or changes
+   * already delivered for a room. Some messages may now be different or missing, so reload stored
+   * messages with {@link KodamaClient#history}. Delivery continues after {@code lastSeq}.
    */
   default void onRestored(String roomId, long lastSeq) {}
 
   default void onRead(ServerFrame.Read read) {}
 
-  /** The user marked messages of a room as unread; for clients that want changes. */
+  /** Called when the user marks messages as unread. Requires changes to be enabled. */
   default void onUnread(MarkedUnread unread) {}
 
   default void onTyping(ServerFrame.Typing typing) {}
@@ -61,6 +66,6 @@ public interface KodamaListener {
 
   default void onState(ConnectionState state) {}
 
-  /** Something failed that no future tells; the client goes on. */
+  /** Called for a failure that no future reports. The client continues. */
   default void onError(Throwable error) {}
 }

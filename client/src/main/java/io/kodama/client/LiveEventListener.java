@@ -4,8 +4,8 @@ import io.kodama.client.frame.LiveEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hears what passes in a room. Called as {@link KodamaListener}, to whose {@code onError} goes what
- * it throws.
+ * Receives a room's live events. Called on the same thread as {@link KodamaListener}, whose {@code
+ * onError} receives any exceptions.
  */
 @FunctionalInterface
 public interface LiveEventListener {
@@ -13,9 +13,9 @@ public interface LiveEventListener {
   void onEvent(LiveEvent event);
 
   /**
-   * The server does not let this user watch the room, or did not tell an event that was sent to it.
+   * Called when the server rejects the subscription, or an event sent to the room.
    *
-   * @param name of the event; null when it is the watching
+   * @param name the event name, or null if the subscription was rejected
    */
   default void onRefused(String roomId, @Nullable String name, RefusedException reason) {
     throw reason;

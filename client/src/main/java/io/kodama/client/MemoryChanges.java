@@ -3,7 +3,7 @@ package io.kodama.client;
 import java.util.List;
 import java.util.UUID;
 
-/** Keeps nothing: what is not made yet is in the client itself for as long as that lives. */
+/** A no-op store. The client already holds pending changes in memory. */
 final class MemoryChanges implements ChangeStore {
 
   @Override

@@ -2,7 +2,7 @@ package io.kodama.client;
 
 import java.util.Map;
 
-/** Keeps nothing: the positions are in the client itself for as long as that lives. */
+/** A no-op store. The client already holds positions in memory. */
 final class MemoryCursors implements Cursors {
 
   @Override

@@ -3,7 +3,7 @@ package io.kodama.client;
 import java.util.List;
 import java.util.UUID;
 
-/** Keeps nothing: what is not acked is in the client itself for as long as that lives. */
+/** A no-op store. The client already holds unacked messages in memory. */
 final class MemoryOutbox implements OutboxStore {
 
   @Override

@@ -22,23 +22,23 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that the client has to say, and what became of it: the one lock around {@link Outbox}, {@link
- * Questions}, {@link Signals}, {@link Deliveries}, {@link WatchedRooms} and {@link EventQueue}, and
- * the promises made to callers. Callers put in on any thread; the writer of the open connection
- * {@linkplain #take takes}; the client's thread brings the answers. No promise is completed, and no
- * store called, under that lock.
+ * Coordinates all outgoing frames and the futures that wait for their responses. One lock guards
+ * {@link Outbox}, {@link Questions}, {@link Signals}, {@link Deliveries}, {@link WatchedRooms} and
+ * {@link EventQueue}.
+ *
+ * <p>Callers enqueue from any thread, the connection's writer {@linkplain #take takes} frames, and
+ * the client thread reports responses. Futures are never completed, and the store is never called,
+ * while the lock is held.
  */
 final class Outbound {
 
-  /** How often an application's question that is refused for now is repeated. */
+  /** Maximum retries of an application's history request after temporary rejections. */
   private static final int MAX_REFUSALS = 5;
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
 
-  /**
-   * Held around the store, so that it keeps the order of the outbox; taken before {@link #lock}.
-   */
+  /** Guards the store so that its order matches the outbox. Acquired before {@link #lock}. */
   private final ReentrantLock storing = new ReentrantLock();
 
   private final OutboxStore store;
@@ -55,7 +55,9 @@ final class Outbound {
   private boolean nudged;
   private @Nullable KodamaException over;
 
-  /** Loads what the store has kept; whoever sent that then is not told of its ack. */
+  /**
+   * Loads the stored messages. Their acks are not reported, because their callers no longer exist.
+   */
   Outbound(OutboxStore store, Settings.Bounds bounds, RandomGenerator random) {
     this.store = store;
     this.random = random;
@@ -63,9 +65,12 @@ final class Outbound {
     store.loadPosts().forEach(outbox::addLoaded);
   }
 
-  // --- what callers want
+  // --- application requests
 
-  /** Keeps a message to be sent; the stage ends when the server has it or never will. */
+  /**
+   * Stores and queues a message. The stage completes when the server acks or permanently rejects
+   * it.
+   */
   CompletionStage<Ack> send(NewPost message) {
     storing.lock();
     try {
@@ -149,7 +154,7 @@ final class Outbound {
     }
   }
 
-  /** The application was given a message. */
+  /** Queues a delivery receipt for a message that the application received. */
   void delivered(String roomId, long seq) {
     lock.lock();
     try {
@@ -160,7 +165,7 @@ final class Outbound {
     }
   }
 
-  /** Gives up what made a frame too large; false when there is nothing of the kind. */
+  /** Drops the presence subscription after an oversized frame. Returns false if there was none. */
   boolean forgetWatched() {
     lock.lock();
     try {
@@ -182,7 +187,7 @@ final class Outbound {
     }
   }
 
-  /** Whose live events are wanted, and what of them is known. */
+  /** Applies a function to the live event subscriptions while holding the lock. */
   <T> T watched(Function<WatchedRooms, T> what) {
     lock.lock();
     try {
@@ -194,7 +199,7 @@ final class Outbound {
     }
   }
 
-  /** {@link EventQueue#add}. */
+  /** See {@link EventQueue#add}. */
   boolean event(ClientFrame.Event event) {
     lock.lock();
     try {
@@ -206,7 +211,7 @@ final class Outbound {
     }
   }
 
-  /** {@link EventQueue#refused}. */
+  /** See {@link EventQueue#refused}. */
   boolean eventRefused(ServerFrame.Refusal refusal, String name) {
     lock.lock();
     try {
@@ -232,9 +237,9 @@ final class Outbound {
     }
   }
 
-  // --- what the client itself wants
+  // --- internal requests
 
-  /** {@link RoomFeeds.Asker#ask}. */
+  /** See {@link RoomFeeds.Asker#ask}. */
   boolean ask(String roomId, long afterSeq, int failures, Duration notBefore) {
     lock.lock();
     try {
@@ -250,7 +255,7 @@ final class Outbound {
     }
   }
 
-  /** Says hello once more, on the open connection. */
+  /** Sends another {@code hello} on the open connection. */
   void renew(Saying fresh) {
     lock.lock();
     try {
@@ -263,7 +268,7 @@ final class Outbound {
     }
   }
 
-  /** Has the server say something. */
+  /** Sends a ping to make the server respond. */
   void ping() {
     lock.lock();
     try {
@@ -274,7 +279,7 @@ final class Outbound {
     }
   }
 
-  // --- the connection
+  // --- connection lifecycle
 
   void connected(ServerFrame.Welcome welcome) {
     lock.lock();
@@ -290,9 +295,9 @@ final class Outbound {
   }
 
   /**
-   * The connection is gone: messages wait for the next, questions end here.
+   * Handles a disconnect: messages wait for the next connection, and history requests fail.
    *
-   * @param unanswered whether it was given up because an answer did not come
+   * @param unanswered whether the connection was aborted because a response timed out
    */
   void disconnected(boolean unanswered) {
     List<Questions.Question> lost;
@@ -323,7 +328,7 @@ final class Outbound {
     }
   }
 
-  /** Nothing more will be said; what is not acked stays in the store, which is closed. */
+  /** Stops sending and closes the store. Unacked messages remain in the store. */
   void stop(KodamaException reason) {
     List<Outbox.Entry> left;
     lock.lock();
@@ -342,11 +347,11 @@ final class Outbound {
     }
   }
 
-  // --- the writer
+  // --- writer thread
 
   /**
-   * The next frames to write. Blocks until there are some, {@link #nudge} is called, the connection
-   * is over, or the time has passed; then there may be none.
+   * Returns the next frames to write. Blocks until frames are ready, {@link #nudge} is called, the
+   * connection ends or the timeout elapses. The result may be empty.
    */
   List<Saying> take(int atMost, long waitNanos) throws InterruptedException {
     lock.lockInterruptibly();
@@ -427,7 +432,7 @@ final class Outbound {
     return deadline == Outbox.NEVER ? TimeUnit.HOURS.toNanos(1) : Math.max(1, deadline - now);
   }
 
-  /** Makes {@link #take} return. */
+  /** Wakes a blocked {@link #take}. */
   void nudge() {
     lock.lock();
     try {
@@ -438,7 +443,7 @@ final class Outbound {
     }
   }
 
-  /** What waits longest for an answer, as numbers that change when it comes; 0 for nothing. */
+  /** Returns the IDs of the oldest unanswered send and sync, or 0 where there is none. */
   Unanswered unanswered() {
     lock.lock();
     try {
@@ -450,7 +455,7 @@ final class Outbound {
 
   record Unanswered(long sending, long question) {}
 
-  // --- answers
+  // --- responses
 
   void acked(UUID clientId, @Nullable Instant timestamp) {
     Outbox.Entry entry = removed(clientId);
@@ -464,9 +469,9 @@ final class Outbound {
   }
 
   /**
-   * The server did not take a message.
+   * Handles the server's rejection of a message.
    *
-   * @return false when nobody is told of it, because the message was sent in an earlier life
+   * @return false if no caller receives the failure, because the message was sent in a previous run
    */
   boolean refused(UUID clientId, ServerFrame.Refusal refusal) {
     if (refusal.code().temporary()) {
@@ -511,7 +516,7 @@ final class Outbound {
     }
   }
 
-  /** The question that this page answers; null when nobody asked. */
+  /** Returns the request that a history page answers, or null if there is none. */
   Questions.@Nullable Question answered(String roomId) {
     lock.lock();
     try {
@@ -523,10 +528,10 @@ final class Outbound {
   }
 
   /**
-   * A refusal of something other than a message. An application's question is repeated, or ended,
-   * here.
+   * Handles a rejection that is not for a message. Retries or fails an application's history
+   * request.
    *
-   * @return the question that was refused; null when it was none
+   * @return the rejected request, or null if there is none
    */
   Questions.@Nullable Question refusedQuestion(ServerFrame.Refusal refusal) {
     Questions.Question question;

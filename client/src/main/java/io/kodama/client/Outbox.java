@@ -16,27 +16,27 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to be sent, in which order, and when.
+ * Decides the order and timing of outgoing messages.
  *
- * <p>A room's messages wait in the order they were added. At most so many of one room are on the
- * way at once, one by default: the server may refuse a message as {@code busy} and accept the next
- * one of the same room, and then the next would stand before it. A refused message goes back to its
- * place, and its room is held until it is time to repeat it. Between rooms the oldest goes first.
+ * <p>Each room has a FIFO queue with a limit on messages in flight, one by default. Otherwise the
+ * server could reject a message as {@code busy} and accept the next, which would reorder them. A
+ * rejected message returns to its position, and its room pauses until the retry is due. Across
+ * rooms, the oldest message goes first.
  *
- * <p>Time is {@link System#nanoTime}, handed in. Not thread-safe: {@link Outbound} has the lock.
+ * <p>Callers pass times from {@link System#nanoTime}. Not thread-safe: guarded by {@link Outbound}.
  */
 final class Outbox {
 
   /** No deadline. */
   static final long NEVER = Long.MAX_VALUE;
 
-  /** How much longer than the server asks a repetition waits, from the first to the later ones. */
+  /** Backoff added to the retry delay that the server requests. */
   private static final Backoff REPEAT = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10));
 
   /**
-   * A message and what its sender was promised.
+   * A message and the future returned to its sender.
    *
-   * @param loaded whether the sender was an earlier life of the application, which nobody can tell
+   * @param loaded whether the message was loaded from a previous run and therefore has no caller
    */
   record Entry(NewPost message, CompletableFuture<Ack> promise, boolean loaded, long ordinal) {}
 
@@ -59,7 +59,7 @@ final class Outbox {
   private final Map<UUID, Entry> entries = new HashMap<>();
   private final Map<String, RoomQueue> rooms = new HashMap<>();
 
-  /** Rooms that may send now, by the age of their first message. */
+  /** Rooms that may send now, ordered by the age of their first message. */
   private final TreeMap<Long, RoomQueue> ready = new TreeMap<>();
 
   private final TreeSet<RoomQueue> held =
@@ -67,7 +67,7 @@ final class Outbox {
           Comparator.<RoomQueue>comparingLong(room -> room.heldUntil)
               .thenComparingLong(RoomQueue::head));
 
-  /** What is on the way, in the order sent, with the number of its sending. */
+  /** Messages in flight in send order, each with its send ID. */
   private final LinkedHashMap<UUID, Long> inFlight = new LinkedHashMap<>();
 
   private long added;
@@ -94,12 +94,12 @@ final class Outbox {
     return entries.get(clientId);
   }
 
-  /** Takes a message at the end of its room's queue; the caller has looked at {@link #isFull}. */
+  /** Appends a message to its room's queue. The caller must check {@link #isFull} first. */
   void add(NewPost message, CompletableFuture<Ack> promise) {
     add(new Entry(message, promise, false, added++));
   }
 
-  /** Takes a message of an earlier life, over the bound if need be. */
+  /** Appends a message from a previous run, even if that exceeds the capacity. */
   void addLoaded(NewPost message) {
     add(new Entry(message, new CompletableFuture<>(), true, added++));
   }
@@ -113,7 +113,7 @@ final class Outbox {
     list(room);
   }
 
-  /** The next message to send now; it counts as on the way. Null when there is none. */
+  /** Returns the next message to send and marks it in flight, or returns null if none is due. */
   @Nullable NewPost next(long now) {
     release(now);
     if (allHeld || ready.isEmpty() || inFlight.size() >= maxInFlight) {
@@ -140,7 +140,7 @@ final class Outbox {
     }
   }
 
-  /** When {@link #next} may have something although nothing else changes. */
+  /** Returns the time at which {@link #next} may have a message without any other state change. */
   long deadline() {
     if (inFlight.size() >= maxInFlight) {
       return NEVER;
@@ -151,12 +151,15 @@ final class Outbox {
     return held.isEmpty() ? NEVER : held.first().heldUntil;
   }
 
-  /** The number of the oldest sending that has no answer; 0 when there is none. */
+  /** Returns the send ID of the oldest unacked message, or 0 if there is none. */
   long oldestSending() {
     return inFlight.isEmpty() ? 0 : inFlight.firstEntry().getValue();
   }
 
-  /** The server has it, or will never take it: it is gone from here. Null when it was already. */
+  /**
+   * Removes a message that was acked or permanently rejected. Returns null if it was already
+   * removed.
+   */
   @Nullable Entry remove(UUID clientId) {
     Entry entry = entries.remove(clientId);
     if (entry == null) {
@@ -182,10 +185,10 @@ final class Outbox {
   }
 
   /**
-   * The server did not take it now: it goes back to its place, and is repeated when {@code
-   * retryAfter} and some more, random and growing, has passed.
+   * Requeues a temporarily rejected message for a retry after {@code retryAfter} plus a growing
+   * random backoff.
    *
-   * @param everything whether that holds for all rooms, not only for this one
+   * @param everything whether to pause all rooms instead of only this one
    */
   void postpone(UUID clientId, Duration retryAfter, boolean everything, long now) {
     Entry entry = entries.get(clientId);
@@ -207,7 +210,7 @@ final class Outbox {
     list(room);
   }
 
-  /** What was on the way has no answer coming: it goes back to its place. */
+  /** Requeues all in-flight messages after a disconnect. */
   void disconnected() {
     for (UUID clientId : inFlight.keySet()) {
       Entry entry = entries.get(clientId);
@@ -223,7 +226,7 @@ final class Outbox {
     allHeld = false;
   }
 
-  /** Everything, in the order added; nothing is left. */
+  /** Removes and returns all entries, in the order added. */
   List<Entry> clear() {
     List<Entry> all = new ArrayList<>(entries.values());
     all.sort(Comparator.comparingLong(entry -> entry.ordinal));
@@ -243,7 +246,10 @@ final class Outbox {
     return room;
   }
 
-  /** To be called before anything changes by which a room is listed, and {@link #list} after. */
+  /**
+   * Removes a room from the indexes. Call before changing its sort keys, and call {@link #list}
+   * afterwards.
+   */
   private void unlist(RoomQueue room) {
     if (room.held) {
       held.remove(room);

@@ -1,6 +1,6 @@
 package io.kodama.client;
 
-/** The outbox holds as much as it may; nothing was sent. */
+/** Indicates that the outbox is full. Nothing was sent. */
 public final class OutboxFullException extends KodamaException {
 
   private static final long serialVersionUID = 1L;

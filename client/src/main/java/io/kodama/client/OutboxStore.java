@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Where messages wait until the server has them. The client calls it under a lock of its own, never
- * twice at once, and closes it when it stops.
+ * Stores outgoing messages until the server acks them. The client never calls it concurrently, and
+ * closes it on stop.
  */
 public interface OutboxStore extends AutoCloseable {
 
-  /** A message that is not acked yet. */
+  /** A message that is not yet acked. */
   record Pending(UUID clientId, String roomId, String content, String messageType) {
 
-    /** Without what is said about the message besides its text and type. */
+    /** Converts a message, dropping all options except its text and type. */
     public static Pending of(NewPost message) {
       return new Pending(
           message.clientId(), message.roomId(), message.content(), message.messageType());
@@ -24,31 +24,31 @@ public interface OutboxStore extends AutoCloseable {
     }
   }
 
-  /** For as long as the process lives. */
+  /** Returns a store that does not survive a restart. */
   static OutboxStore inMemory() {
     return new MemoryOutbox();
   }
 
-  /** What was added and not removed, in the order added; called once, at the start. */
+  /** Returns the pending messages in the order added. Called once at startup. */
   List<Pending> load();
 
-  /** Returns when it is kept, as well as this store keeps anything. */
+  /** Stores a message. Returns once it is as durable as this store can make it. */
   void add(Pending message);
 
   /**
-   * The same, with what was said about each message besides its text and type. From a store that
-   * does not override this and {@link #addPost} it goes out without that after a restart.
+   * Returns the pending messages with all their options. Unless a store overrides this method and
+   * {@link #addPost}, messages are sent without their options after a restart.
    */
   default List<NewPost> loadPosts() {
     return load().stream().map(Pending::toPost).toList();
   }
 
-  /** The same, with all that is said about the message. */
+  /** Stores a message with all its options. */
   default void addPost(NewPost message) {
     add(Pending.of(message));
   }
 
-  /** Acked, or refused for good; an unknown id is nothing. */
+  /** Removes a message that was acked or permanently rejected. Ignores unknown IDs. */
   void remove(UUID clientId);
 
   @Override

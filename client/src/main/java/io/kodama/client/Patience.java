@@ -1,9 +1,10 @@
 package io.kodama.client;
 
 /**
- * How long a client has waited for its server, as a clock that stands still while the client itself
- * is busy with what came: a server is not to blame for an answer that lies unread behind a slow
- * listener. In nanoseconds; the time is handed in. Any thread.
+ * Measures how long the client has waited for the server. The clock pauses while the client handles
+ * frames, so that a response left unread by a slow listener does not cause a timeout.
+ *
+ * <p>Callers pass times in nanoseconds. Thread-safe.
  */
 final class Patience {
 
@@ -12,20 +13,20 @@ final class Patience {
   private long waited;
   private long heardAt;
 
-  /** The client begins to wait for the next frame. */
+  /** Starts the clock when the client begins to wait for a frame. */
   synchronized void waiting(long now) {
     waiting = true;
     since = now;
   }
 
-  /** It has come. */
+  /** Pauses the clock when a frame arrives. */
   synchronized void heard(long now) {
     waited = total(now);
     waiting = false;
     heardAt = waited;
   }
 
-  /** How long the client has waited since it heard anything. */
+  /** Returns the time spent waiting since the last frame. */
   synchronized long silence(long now) {
     return total(now) - heardAt;
   }
@@ -34,16 +35,17 @@ final class Patience {
     return waiting ? waited + Math.max(0, now - since) : waited;
   }
 
-  /** The patience for one kind of answer. */
+  /** Measures the wait for one kind of response. */
   final class Answers {
 
     private long oldest;
     private long from;
 
     /**
-     * How long the client has waited for the oldest answer, as far as it was looked at.
+     * Returns the time spent waiting for the oldest pending response, since it was first passed to
+     * this method.
      *
-     * @param unanswered a number for what waits longest, another for each; 0 for nothing
+     * @param unanswered a unique ID of the oldest pending request, or 0 if there is none
      */
     long overdue(long unanswered, long now) {
       synchronized (Patience.this) {

@@ -11,29 +11,31 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code sync} frames of one connection and which answer is to which. A page names its room
- * only, so a room has one question open at a time; a refusal may not even name that, and then is
- * the answer to the oldest, since the server reads history in the order asked. Both may be wrong
- * without harm: what a feed asks it can ask again, and takes from any page what comes next.
+ * Tracks the {@code sync} requests of one connection and matches responses to them.
  *
- * <p>Time is {@link System#nanoTime}, handed in. Not thread-safe: {@link Outbound} has the lock.
+ * <p>A page identifies only its room, so each room has at most one request in flight. A rejection
+ * without a room is matched to the oldest request, because the server reads history in request
+ * order. A mismatch is harmless: the sequencer can repeat a request and takes the next messages
+ * from any page.
+ *
+ * <p>Callers pass times from {@link System#nanoTime}. Not thread-safe: guarded by {@link Outbound}.
  */
 final class Questions {
 
   static final int MAX_PAGE = 200;
 
-  /** Most that are open at once: pages are large, and the server reads them one by one anyway. */
+  /** Maximum requests in flight. Pages are large, and the server reads them sequentially anyway. */
   private static final int MAX_OPEN = 4;
 
-  /** Most that an application may have waiting. */
+  /** Maximum pending requests from the application. */
   private static final int MAX_OWN = 256;
 
   /**
-   * One question.
+   * A sync request.
    *
-   * @param promise of the application; null when the room's feed asks
-   * @param refusals how often it was refused before
-   * @param notBefore when it may be asked
+   * @param promise the application's future, or null for an internal gap-filling request
+   * @param refusals the number of earlier rejections
+   * @param notBefore the earliest time to send it
    */
   record Question(
       String roomId,
@@ -48,14 +50,14 @@ final class Questions {
       new PriorityQueue<>(
           Comparator.comparingLong(Question::notBefore).thenComparingLong(Question::ordinal));
 
-  /** By room, in the order asked. */
+  /** Requests in flight by room, in send order. */
   private final LinkedHashMap<String, Question> open = new LinkedHashMap<>();
 
   private long asked;
   private int own;
 
   /**
-   * @return false when the application has too many waiting
+   * @return false if the application has too many pending requests
    */
   boolean ask(
       String roomId, long afterSeq, int limit, @Nullable CompletableFuture<SyncPage> promise) {
@@ -66,12 +68,12 @@ final class Questions {
     return true;
   }
 
-  /** A feed's question, not to be asked before that time. */
+  /** Schedules an internal request for the given time or later. */
   void askLater(String roomId, long afterSeq, long notBefore) {
     add(new Question(roomId, afterSeq, MAX_PAGE, null, 0, notBefore, ++asked));
   }
 
-  /** The same question once more. */
+  /** Schedules a retry of a rejected request. */
   void repeat(Question refused, long notBefore) {
     add(
         new Question(
@@ -89,7 +91,7 @@ final class Questions {
     own += question.promise == null ? 0 : 1;
   }
 
-  /** The next to ask now; it counts as open. Null when there is none. */
+  /** Returns the next request to send and marks it in flight, or returns null if none is due. */
   @Nullable Question next(long now) {
     if (open.size() >= MAX_OPEN) {
       return null;
@@ -109,7 +111,7 @@ final class Questions {
     return found;
   }
 
-  /** When {@link #next} may have something although nothing else changes. */
+  /** Returns the time at which {@link #next} may have a request without any other state change. */
   long deadline(long now) {
     if (open.size() >= MAX_OPEN) {
       return Outbox.NEVER;
@@ -121,20 +123,20 @@ final class Questions {
         .orElse(Outbox.NEVER);
   }
 
-  /** A number that is another for each question; 0 when none is open. */
+  /** Returns the unique ID of the oldest request in flight, or 0 if there is none. */
   long oldest() {
     return open.isEmpty() ? 0 : open.firstEntry().getValue().ordinal;
   }
 
-  /** The question whose answer came; null when there is none. */
+  /** Removes and returns the room's request in flight, or returns null if there is none. */
   @Nullable Question answered(String roomId) {
     return closed(open.remove(roomId));
   }
 
   /**
-   * The question that was refused; null when it was none.
+   * Removes and returns the rejected request, or returns null if there is none.
    *
-   * @param roomId null when the server does not say
+   * @param roomId null if the rejection names no room
    */
   @Nullable Question refused(@Nullable String roomId) {
     if (roomId != null) {
@@ -151,12 +153,12 @@ final class Questions {
     return question;
   }
 
-  /** How many are open. */
+  /** Returns the number of requests in flight. */
   int open() {
     return open.size();
   }
 
-  /** All that are open, the oldest first, then all that wait; nothing is left. */
+  /** Removes and returns all requests: those in flight, oldest first, then the queued ones. */
   List<Question> clear() {
     List<Question> all = new ArrayList<>(open.values());
     all.addAll(waiting);

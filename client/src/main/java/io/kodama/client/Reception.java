@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What the client does with each frame of one connection. On the client's thread. */
+/** Handles the incoming frames of one connection. Runs on the client thread. */
 final class Reception implements FrameHandler {
 
   private final Outbound outbound;
@@ -26,8 +26,8 @@ final class Reception implements FrameHandler {
   private String userId = "";
 
   /**
-   * @param renewed hears of a welcome to a second hello
-   * @param reconnect hears when the server asks to reconnect
+   * @param renewed called when the server accepts a repeated {@code hello}
+   * @param reconnect called when the server requests a reconnect
    */
   Reception(
       Outbound outbound,
@@ -42,7 +42,7 @@ final class Reception implements FrameHandler {
     this.reconnect = reconnect;
   }
 
-  /** The first welcome of the connection. */
+  /** Handles the first welcome of the connection. */
   void welcome(ServerFrame.Welcome welcome, Map<String, Long> revs) {
     userId = welcome.userId();
     news.connected(welcome, revs);
@@ -66,7 +66,7 @@ final class Reception implements FrameHandler {
   public void onPage(String roomId, PostPage page) {
     Questions.Question question = outbound.answered(roomId);
     if (question == null) {
-      return; // the answer to a question that another refusal was taken for
+      return; // its request was already matched to an unrelated rejection
     }
     CompletableFuture<ServerFrame.SyncPage> promise = question.promise();
     if (promise != null) {
@@ -97,14 +97,14 @@ final class Reception implements FrameHandler {
           news.locate(change.roomId(), change.lastSeq(), rev);
         }
       }
-      default -> {} // "updated", and what a later version may say
+      default -> {} // "updated", and kinds added by later versions
     }
     audience.tell(listener -> listener.onRoomChange(change));
   }
 
   @Override
   public void onUnread(MarkedUnread unread) {
-    // What was said before must not undo it with the next connection.
+    // Drop the pending read marker, which would undo this on the next connection.
     outbound.signal(signals -> signals.forget(unread.roomId()));
     audience.tell(listener -> listener.onUnread(unread));
   }
@@ -115,7 +115,7 @@ final class Reception implements FrameHandler {
     tell(outbound.watched(rooms -> rooms.heard(event)));
   }
 
-  /** Tells who began to watch a room that others watch what is known of it. */
+  /** Delivers the known retained values to new watchers of an already watched room. */
   void greet() {
     tell(outbound.watched(WatchedRooms::greet));
   }
@@ -126,7 +126,7 @@ final class Reception implements FrameHandler {
     }
   }
 
-  /** Whether it was a live event, or a room to watch, that the server refused. */
+  /** Returns whether the rejection was for a live event or a room subscription. */
   private boolean refusedEvent(ServerFrame.Refusal refusal) {
     String name = refusal.name();
     if (name != null && outbound.eventRefused(refusal, name)) {
@@ -150,7 +150,7 @@ final class Reception implements FrameHandler {
       case ServerFrame.Refusal refusal -> refused(refusal);
       case ServerFrame.Reconnect wanted ->
           reconnect.accept(Duration.ofMillis(Math.clamp(wanted.afterMs(), 0, 3_600_000)));
-      default -> {} // comes as a post, has a method of its own, or is for nobody
+      default -> {} // handled by another callback, or ignored
     }
   }
 
@@ -197,7 +197,7 @@ final class Reception implements FrameHandler {
     try {
       return UUID.fromString(text);
     } catch (IllegalArgumentException e) {
-      return null; // not one of ours
+      return null; // not an ID that this client generated
     }
   }
 }

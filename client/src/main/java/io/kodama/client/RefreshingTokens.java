@@ -14,26 +14,32 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tokens of one sign-in, for the live client and for {@link KodamaApi#as(Supplier)} together.
- * An access token is used while it is good, and then the refresh token, which is good for one use,
- * is turned into the next two. That is done by one thread at a time, so that no refresh token is
- * used twice: the server would take it for a theft and revoke them all.
+ * Supplies the access tokens of one session, for both the WebSocket client and {@link
+ * KodamaApi#as(Supplier)}.
  *
- * <p>When the answer to a refresh is lost, the same token is tried again, at once and then whenever
- * a token is wanted; the server takes it for a moment after it has replaced it. Only the server's
- * own word ends the session: what a proxy answers, whatever its status, means to try again later.
- * When it has ended, the user name and password help, if they were given. Any thread; calls block
- * while they ask the server.
+ * <p>An access token is reused until shortly before it expires. The single-use refresh token is
+ * then exchanged for a new pair. Only one thread refreshes at a time, because the server treats a
+ * reused refresh token as stolen and revokes the session.
+ *
+ * <p>If a refresh response is lost, the same token is retried immediately and then on each call;
+ * the server accepts it for a short grace period. Only an error from the server itself ends the
+ * session. A proxy's response is always treated as temporary, whatever its status. When the session
+ * ends, this class signs in again if it has a user name and password.
+ *
+ * <p>Thread-safe. Calls block during requests to the server.
  */
 public final class RefreshingTokens implements TokenSupplier, Supplier<String> {
 
-  /** An access token is not used in the last part of its life. */
+  /** An access token is renewed this long before it expires. */
   private static final Duration MARGIN = Duration.ofSeconds(30);
 
-  /** A refresh that failed so soon is repeated at once; who waits for it has waited little. */
+  /**
+   * A refresh that fails within this time is retried immediately, because the caller has not waited
+   * long.
+   */
   private static final Duration SOON = Duration.ofSeconds(4);
 
-  /** The server's words for what is of no use to be asked again. */
+  /** Server error codes that are not worth retrying. */
   private static final Set<String> FINAL =
       Set.of("invalid_refresh_token", "wrong_credentials", "not_allowed", "invalid");
 
@@ -62,9 +68,10 @@ public final class RefreshingTokens implements TokenSupplier, Supplier<String> {
   }
 
   /**
-   * Signs in when a token is first wanted, and again when the refresh token is no longer taken.
+   * Returns a supplier that signs in on first use, and again whenever the refresh token is
+   * rejected.
    *
-   * @param deviceId the one that the client is set up with: tokens are good for one device only
+   * @param deviceId the client's device ID; tokens are valid for one device only
    */
   public static RefreshingTokens signingIn(
       KodamaApi api, String username, String password, String deviceId) {
@@ -77,21 +84,22 @@ public final class RefreshingTokens implements TokenSupplier, Supplier<String> {
   }
 
   /**
-   * Goes on with a session.
+   * Returns a supplier that continues an existing session.
    *
-   * @param rotated hears of each new one, to keep it for the next start; the old one is dead by
-   *     then. Called by whoever needed the token, never twice at once
+   * @param rotated called with each new session so that it can be saved; the previous one is
+   *     already invalid. Called on the thread that requested the token, never concurrently.
    */
   public static RefreshingTokens of(KodamaApi api, Session session, Consumer<Session> rotated) {
     return new RefreshingTokens(api, session, null, rotated, InstantSource.system());
   }
 
   /**
-   * A token for the live client.
+   * Returns a token for the WebSocket client.
    *
-   * @throws UnauthenticatedException when the server takes neither refresh token nor password
-   * @throws ProblemException when it refuses for now, or somebody else has answered
-   * @throws UncheckedIOException when it cannot be reached
+   * @throws UnauthenticatedException if the server accepts neither the refresh token nor the
+   *     password
+   * @throws ProblemException if the server rejects the request temporarily, or a proxy responds
+   * @throws UncheckedIOException if the server is unreachable
    */
   @Override
   public AccessToken token(Need need) {
@@ -107,7 +115,7 @@ public final class RefreshingTokens implements TokenSupplier, Supplier<String> {
     }
   }
 
-  /** A token for a call over HTTP; throws as {@link #token}. */
+  /** Returns a token for an HTTP request. Throws the same exceptions as {@link #token}. */
   @Override
   public String get() {
     return token(Need.CONNECT).value();
@@ -140,7 +148,7 @@ public final class RefreshingTokens implements TokenSupplier, Supplier<String> {
     }
   }
 
-  /** The session that follows; asked for once more when the first answer may have been lost. */
+  /** Exchanges the refresh token, retrying once if the first response may have been lost. */
   private Session exchanged(String refreshToken) {
     Instant since = clock.instant();
     try {
@@ -156,7 +164,7 @@ public final class RefreshingTokens implements TokenSupplier, Supplier<String> {
     }
   }
 
-  /** Somebody in between may answer with a document of its own. */
+  /** Validates the response, because a proxy may return an unrelated document. */
   private static Session checked(@Nullable Session answer) {
     if (answer == null
         || isMissing(answer.accessToken())

@@ -2,7 +2,7 @@ package io.kodama.client;
 
 import io.kodama.client.frame.ErrorCode;
 
-/** The server refused the request, and would refuse it again. */
+/** Indicates that the server permanently rejected the request. */
 public final class RefusedException extends KodamaException {
 
   private static final long serialVersionUID = 1L;

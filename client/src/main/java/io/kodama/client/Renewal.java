@@ -11,9 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the token of one connection fresh: before it expires, a new one is said in a new hello,
- * again until the server welcomes it. On a virtual thread of its own; when it does not succeed, the
- * server closes with 4401, and the next connection begins with a fresh token.
+ * Renews the token of one connection before it expires, by sending a new {@code hello} until the
+ * server accepts it. Runs on a dedicated virtual thread.
+ *
+ * <p>If renewal fails, the server closes with 4401 and the next connection starts with a fresh
+ * token.
  */
 final class Renewal implements Runnable {
 
@@ -21,7 +23,7 @@ final class Renewal implements Runnable {
   private static final Backoff RETRY = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
   private static final Duration SHORTEST = Duration.ofMillis(500);
 
-  /** When a token is renewed, as a part of its life: random between the two. */
+  /** A token is renewed at a random fraction of its lifetime between these bounds. */
   private static final double FROM = 0.7;
 
   private static final double TO = 0.9;
@@ -44,7 +46,7 @@ final class Renewal implements Runnable {
     this.random = settings.random();
   }
 
-  /** The server has taken the new hello. */
+  /** Called when the server has accepted the new {@code hello}. */
   void welcomed() {
     welcomed.release();
   }
@@ -63,7 +65,7 @@ final class Renewal implements Runnable {
             TimeUnit.NANOSECONDS));
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // the connection is gone
+      Thread.currentThread().interrupt(); // the connection has closed
     } catch (UnauthenticatedException e) {
       LOG.warn("there is no further token; the connection ends with the one it has");
     }

@@ -1,6 +1,6 @@
 package io.kodama.client;
 
-/** No answer in time; whether the request took effect is unknown. */
+/** Indicates that no response arrived in time. The request may or may not have taken effect. */
 public final class RequestTimeoutException extends KodamaException {
 
   private static final long serialVersionUID = 1L;

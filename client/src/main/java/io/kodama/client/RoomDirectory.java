@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the rooms that a welcome has no place for, page by page over HTTP. On a virtual thread of
- * its own; begins anew where it failed, for as long as the connection stands.
+ * Loads the rooms that did not fit in the welcome, page by page over HTTP. Runs on a dedicated
+ * virtual thread and retries a failed page for the lifetime of the connection.
  */
 final class RoomDirectory implements Runnable {
 
@@ -43,7 +43,7 @@ final class RoomDirectory implements Runnable {
           failures = 0;
         } catch (RuntimeException e) {
           if (Thread.currentThread().isInterrupted()) {
-            return; // the connection is gone
+            return; // the connection has closed
           }
           LOG.atWarn().log("the list of rooms could not be read yet: {}", e.toString());
           Thread.sleep(RETRY.wait(failures++, random));

@@ -17,36 +17,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts each room's messages in order: live ones, pages of history, lost, late and double ones go
- * in, and out comes each {@code seq} once, without a gap.
+ * Orders each room's messages. It takes live messages and history pages, with losses, delays and
+ * duplicates, and releases each {@code seq} once, without gaps.
  *
- * <p>A room is at one position, the last {@code seq} given out. Only the next one is taken from
- * whatever brings it. What is further on shows that something is missing, and the history after the
- * position is asked for until everything that is known to exist has come. Of the live messages that
- * come too early some are kept, within one bound for all rooms, so that a busy room gets back to
- * live; what does not fit is remembered only as the highest {@code seq}, and comes from history.
+ * <p>A room's position is the last {@code seq} released, and only the next one is accepted, from
+ * any source. A later one reveals a gap, and history is requested until all known messages have
+ * arrived. Early live messages are buffered, up to a limit shared by all rooms, so that a busy room
+ * can catch up. Beyond the limit, only the highest {@code seq} is recorded, and the messages are
+ * fetched from history.
  *
- * <p>The client's thread calls, and one other to {@link #locate}; a lock of its own keeps them
- * apart.
+ * <p>Called by the client thread, and by one other thread for {@link #locate}. Guarded by an
+ * internal lock.
  */
 final class RoomFeeds {
 
   private static final Logger LOG = LoggerFactory.getLogger(RoomFeeds.class);
 
-  /** For a page that did not bring what is known to exist, and for refusals. */
+  /** Backoff after a rejection, or after a page that lacked messages known to exist. */
   private static final Backoff REPEAT = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
 
-  /** So often a room may say that it is not there before its feed gives up until it hears more. */
+  /** After this many permanent rejections, a room is not requested until it is reported again. */
   private static final int MAX_REFUSALS = 3;
 
-  /** Asks for the history of a room after a position. */
+  /** Requests a room's history after a position. */
   @FunctionalInterface
   interface Asker {
 
     /**
-     * @param failures how often in a row this room's question came to nothing; 0 to ask at once
-     * @param notBefore what the server wants to be left in peace
-     * @return false when there is no connection, so there will be no answer
+     * @param failures the number of consecutive unsuccessful requests for this room; 0 to send
+     *     immediately
+     * @param notBefore the minimum delay requested by the server
+     * @return false if there is no connection, so no response will arrive
      */
     boolean ask(String roomId, long afterSeq, int failures, Duration notBefore);
   }
@@ -55,7 +56,9 @@ final class RoomFeeds {
     final String roomId;
     final TreeMap<Long, Post> ahead = new TreeMap<>();
 
-    /** What became of messages that are still on their way: changes that are read overtake them. */
+    /**
+     * Changes to messages that have not arrived yet. Fetched changes can overtake their messages.
+     */
     final Map<Long, Post> early = new HashMap<>();
 
     final SeqCursor cursor;
@@ -71,7 +74,7 @@ final class RoomFeeds {
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<String, Feed> feeds = new HashMap<>();
 
-  /** Positions of rooms that have no feed yet. */
+  /** Stored positions of rooms that have no feed yet. */
   private final Map<String, Long> stored;
 
   private final Start start;
@@ -88,22 +91,22 @@ final class RoomFeeds {
     this.stored = new HashMap<>(cursors.load());
   }
 
-  /** Rooms of which messages were given out in an earlier life, as far as they are new here. */
+  /** Returns the rooms that have a position from a previous run and no feed yet. */
   Set<String> stored() {
     return Set.copyOf(stored.keySet());
   }
 
-  /** How long to wait before a question that came to nothing so often is asked again. */
+  /** Returns the delay before retrying a request that has failed this many times. */
   static Duration delay(int failures, RandomGenerator random) {
     return failures == 0 ? Duration.ZERO : REPEAT.wait(failures - 1, random);
   }
 
   /**
-   * A room of this user stood at that {@code seq} when a connection began: after all that came
-   * before.
+   * Records a room's last {@code seq} at the start of a connection, which is at least as new as
+   * anything received before.
    *
-   * @return false when it ends before what was given out already: the server was restored from a
-   *     backup, and the room goes on after what that has
+   * @return false if the client is ahead of the server, which was therefore restored from a backup;
+   *     the room then continues from the server's position
    */
   boolean resume(String roomId, long lastSeq) {
     lock.lock();
@@ -121,7 +124,7 @@ final class RoomFeeds {
     return true;
   }
 
-  /** A room of this user stands at that {@code seq}, or did a moment ago. */
+  /** Records a room's latest known {@code seq}, which may be slightly out of date. */
   void locate(String roomId, long lastSeq) {
     lock.lock();
     try {
@@ -133,7 +136,10 @@ final class RoomFeeds {
     }
   }
 
-  /** The user is no longer in that room; should they come back, it begins where it stands then. */
+  /**
+   * Removes a room that the user left. If the user rejoins, delivery restarts as configured by
+   * {@link Start}.
+   */
   void leave(String roomId) {
     lock.lock();
     try {
@@ -149,7 +155,7 @@ final class RoomFeeds {
     }
   }
 
-  /** A live message; returns what may be given out now, in order. */
+  /** Accepts a live message and returns the messages that are now deliverable, in order. */
   List<Post> live(Post sent) {
     lock.lock();
     try {
@@ -195,9 +201,9 @@ final class RoomFeeds {
   }
 
   /**
-   * A page of history that a feed has asked for; returns what may be given out now, in order.
+   * Accepts a requested history page and returns the messages that are now deliverable, in order.
    *
-   * @throws FrameException when it leaves something out; nothing of it is taken
+   * @throws FrameException if the page has a gap, in which case none of it is accepted
    */
   List<Post> page(String roomId, PostPage page) {
     lock.lock();
@@ -254,10 +260,9 @@ final class RoomFeeds {
   }
 
   /**
-   * Some messages of a room are not what they were: those that wait here become what they are now,
-   * and those that are still to come will be.
+   * Applies changes to buffered messages, and saves them for messages that have not arrived yet.
    *
-   * @return the states of messages that were given out already
+   * @return the new states of the messages that were already delivered
    */
   List<Post> changed(String roomId, List<Post> states) {
     lock.lock();
@@ -279,7 +284,7 @@ final class RoomFeeds {
     }
   }
 
-  /** The last message of a room that was given out; 0 when there was none. */
+  /** Returns the last {@code seq} delivered in a room, or 0 if there is none. */
   long position(String roomId) {
     lock.lock();
     try {
@@ -291,10 +296,10 @@ final class RoomFeeds {
   }
 
   /**
-   * A feed's question was refused.
+   * Handles the rejection of a history request.
    *
-   * @param temporary whether the same may be answered later
-   * @return false when the feed gives up until it hears of the room again
+   * @param temporary whether a retry may succeed
+   * @return false if the room is abandoned until it is reported again
    */
   boolean refused(String roomId, boolean temporary, Duration retryAfter) {
     lock.lock();
@@ -316,7 +321,7 @@ final class RoomFeeds {
     }
   }
 
-  /** The connection is gone, and with it every question. */
+  /** Abandons all requests after a disconnect. */
   void disconnected() {
     lock.lock();
     try {
@@ -325,7 +330,7 @@ final class RoomFeeds {
         feed.failures = 0;
         feed.cursor.moveTo(feed.cursor.position());
         feed.ahead.clear();
-        feed.early.clear(); // what comes next is read anew
+        feed.early.clear(); // later messages are fetched again
       }
       ahead = 0;
     } finally {

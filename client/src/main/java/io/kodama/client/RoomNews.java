@@ -16,12 +16,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands the application what is new in its rooms, messages and what becomes of them, and keeps how
- * far it has come. On the client's thread, except {@link #locate}.
+ * Delivers new messages and message changes to the application, and records its position. Runs on
+ * the client thread, except for {@link #locate}.
  */
 final class RoomNews implements ChangeReader.Reader, ChangeSender.Outcome {
 
-  /** How many calls for changes of messages, and how many that make some, go on at a time. */
+  /** Number of concurrent change fetches, and of concurrent change requests. */
   private static final int AT_ONCE = 4;
 
   private final RoomFeeds feeds;
@@ -50,12 +50,12 @@ final class RoomNews implements ChangeReader.Reader, ChangeSender.Outcome {
     this.audience = audience;
   }
 
-  // --- where rooms stand
+  // --- room positions
 
   /**
-   * A connection began.
+   * Handles a new connection.
    *
-   * @param revs where changes of messages stand in these rooms, as far as the server says it
+   * @param revs the change revision of each room, where the server reports it
    */
   void connected(ServerFrame.Welcome welcome, Map<String, Long> revs) {
     userId = welcome.userId();
@@ -69,15 +69,16 @@ final class RoomNews implements ChangeReader.Reader, ChangeSender.Outcome {
     }
   }
 
-  /** What the application has of a room is void, from some place on. */
+  /** Notifies the application that part of its copy of a room is invalid after a restore. */
   private void restored(String roomId) {
     long lastSeq = feeds.position(roomId);
-    outbound.signal(signals -> signals.forget(roomId)); // read up to what is gone
+    outbound.signal(
+        signals -> signals.forget(roomId)); // the read marker may point past the restored history
     audience.tell(listener -> listener.onRestored(roomId, lastSeq));
     timelines.restart(roomId);
   }
 
-  /** A room of this user stands there, or did a moment ago. Any thread. */
+  /** Records a room's latest known position, which may be slightly out of date. Thread-safe. */
   void locate(String roomId, long lastSeq, @Nullable Long lastRev) {
     feeds.locate(roomId, lastSeq);
     if (lastRev != null) {
@@ -90,9 +91,9 @@ final class RoomNews implements ChangeReader.Reader, ChangeSender.Outcome {
   }
 
   /**
-   * Starts what is done over HTTP while a connection stands.
+   * Starts the HTTP tasks that run for the lifetime of a connection.
    *
-   * @param threads end with it
+   * @param threads an executor that is shut down with the connection
    */
   void workBeside(Supplier<PostApi> api, Arrivals arrivals, Executor threads) {
     for (int i = 0; i < AT_ONCE; i++) {
@@ -108,7 +109,7 @@ final class RoomNews implements ChangeReader.Reader, ChangeSender.Outcome {
     wanted.disconnected();
   }
 
-  /** Nothing more comes; what is not done stays in the stores, which are closed. */
+  /** Stops delivery and closes the stores. Pending changes remain stored. */
   void stop(KodamaException reason) {
     audience.attempt(() -> wanted.stop(reason));
     audience.attempt(cursors::close);
@@ -120,16 +121,16 @@ final class RoomNews implements ChangeReader.Reader, ChangeSender.Outcome {
     deliver(feeds.live(post));
   }
 
-  /** A page of history that a feed has asked for. */
+  /** Handles a history page that was requested to fill a gap. */
   void page(String roomId, PostPage page) {
     List<Post> posts = feeds.page(roomId, page);
     if (!posts.isEmpty()) {
-      changes.joined(roomId, page.rev()); // before they are kept
+      changes.joined(roomId, page.rev()); // before the messages are delivered and retained
     }
     deliver(posts);
   }
 
-  /** {@link RoomFeeds#refused}. */
+  /** See {@link RoomFeeds#refused}. */
   boolean refused(String roomId, boolean temporary, Duration retryAfter) {
     return feeds.refused(roomId, temporary, retryAfter);
   }
@@ -145,9 +146,9 @@ final class RoomNews implements ChangeReader.Reader, ChangeSender.Outcome {
     }
   }
 
-  // --- what becomes of them
+  // --- incoming changes
 
-  /** Changes came unasked. */
+  /** Handles changes pushed by the server. */
   void changed(Changes news) {
     if (changes.take(news)) {
       give(news);
@@ -174,11 +175,12 @@ final class RoomNews implements ChangeReader.Reader, ChangeSender.Outcome {
       Changes known = new Changes(roomId, news.afterRev(), news.rev(), past, news.hasMore());
       audience.tell(listener -> listener.onChanges(known));
     }
-    timelines.update(roomId, news.posts()); // which may be ahead of a listener that catches up
+    timelines.update(
+        roomId, news.posts()); // timelines may be ahead of a listener that is catching up
     audience.attempt(() -> cursors.putRev(roomId, news.rev()));
   }
 
-  // --- what the user wants to become of them
+  // --- outgoing changes
 
   @Override
   public void made(Entry entry, @Nullable Post present) {

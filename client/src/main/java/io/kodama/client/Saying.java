@@ -3,7 +3,7 @@ package io.kodama.client;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.FrameCodec;
 
-/** A frame to be written; it becomes bytes when it is its turn. */
+/** An outbound frame that is encoded lazily, when it is written. */
 @FunctionalInterface
 interface Saying {
 

@@ -1,19 +1,19 @@
 package io.kodama.client;
 
 /**
- * How far one reader has the messages of one room: up to its position it has every one, and of each
- * further message the cursor tells whether it is the next. Whoever shows messages asks it, so that
- * a room comes once, in order and without a gap, whatever brings the messages. Not thread-safe.
+ * Tracks a reader's position in one room. The reader has every message up to the position, and the
+ * cursor classifies each further message. Use it to process a room exactly once, in order and
+ * without gaps, whatever the source of the messages. Not thread-safe.
  */
 public final class SeqCursor {
 
-  /** Where a message stands to the position. */
+  /** The position of a message relative to the cursor. */
   public enum Place {
-    /** The reader has it. */
+    /** The reader already has the message. */
     PAST,
-    /** It is the next: the position is there now. */
+    /** The message is the next one, and the cursor has advanced to it. */
     NEXT,
-    /** Something before it is missing. */
+    /** Earlier messages are missing. */
     AHEAD
   }
 
@@ -21,18 +21,18 @@ public final class SeqCursor {
   private long newest;
 
   /**
-   * @param position the {@code seq} up to which the reader has, or wants to leave out, everything
+   * @param position the {@code seq} up to which messages were received or should be skipped
    */
   public SeqCursor(long position) {
     moveTo(position);
   }
 
-  /** The last {@code seq} that was taken. */
+  /** Returns the last {@code seq} accepted. */
   public long position() {
     return position;
   }
 
-  /** Takes a message if it is the next, and remembers that it exists. */
+  /** Advances the cursor if the message is the next one, and records that it exists. */
   public Place take(long seq) {
     heardOf(seq);
     if (seq <= position) {
@@ -45,17 +45,17 @@ public final class SeqCursor {
     return Place.NEXT;
   }
 
-  /** The room has messages up to there. */
+  /** Records that the room has messages up to this {@code seq}. */
   public void heardOf(long seq) {
     newest = Math.max(newest, seq);
   }
 
-  /** Whether the room is known to have more than was taken. */
+  /** Returns whether the room is known to have messages after the position. */
   public boolean isBehind() {
     return newest > position;
   }
 
-  /** Goes on after another place, forward or back, with nothing known to be after it. */
+  /** Moves the cursor forward or backward, and discards the knowledge of later messages. */
   public void moveTo(long seq) {
     position = seq;
     newest = seq;

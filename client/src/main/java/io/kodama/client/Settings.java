@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * How a client is set up; the builder says what each is.
+ * The configuration of a client. See the builder for each setting.
  *
- * @param changes whether the application wants to hear what becomes of messages
- * @param random for jitter and masks; thread-safe
+ * @param changes whether the application receives message changes
+ * @param random a thread-safe generator for jitter and WebSocket masks
  */
 record Settings(
     Network network,
@@ -23,16 +23,16 @@ record Settings(
     RandomGenerator random,
     TimeSource time) {
 
-  /** What a connection begins with. */
+  /** Returns the first frame of a connection. */
   Saying hello(AccessToken token) {
     ClientFrame.Hello hello = new ClientFrame.Hello(token.value(), deviceId, true);
     return changes ? codec -> codec.encodeWithChanges(hello) : Saying.of(hello);
   }
 
   /**
-   * @param targets the servers, in the order tried
-   * @param answerTimeout how long the server may take over one answer, the welcome too, and the
-   *     supplier over a token
+   * @param targets the servers, in the order to try them
+   * @param answerTimeout the timeout for each server response, including the welcome, and for the
+   *     token supplier
    */
   record Network(List<Target> targets, Duration answerTimeout) {
 
@@ -45,10 +45,10 @@ record Settings(
   }
 
   /**
-   * @param maxPending messages in the outbox
-   * @param maxInFlight messages sent and not acked, in all rooms
-   * @param maxInFlightPerRoom the same in one room
-   * @param maxAhead live messages kept while what is before them is asked for
+   * @param maxPending the outbox capacity
+   * @param maxInFlight the maximum number of unacked messages in flight, across all rooms
+   * @param maxInFlightPerRoom the maximum number of unacked messages in flight per room
+   * @param maxAhead the maximum number of live messages buffered while a gap is fetched
    */
   record Bounds(int maxPending, int maxInFlight, int maxInFlightPerRoom, int maxAhead) {
 

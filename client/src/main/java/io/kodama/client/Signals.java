@@ -13,17 +13,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is said without an answer. Read markers are kept, the highest of each room, until the server
- * has them, across connections; the list of watched users is said anew on each connection; typing
- * is of the moment, and gone with the connection. All are merged while they wait, so each has a
- * bound. Not thread-safe: {@link Outbound} has the lock.
+ * Queues frames that get no direct response.
+ *
+ * <p>The highest read marker per room is kept across connections until the server confirms it. The
+ * presence subscription is resent on each connection. Typing indicators are dropped on disconnect.
+ * Pending values are coalesced and bounded. Not thread-safe: guarded by {@link Outbound}.
  */
 final class Signals {
 
-  /** Past it the marker set longest ago is given up. */
+  /** Beyond this limit, the oldest read marker is dropped. */
   private static final int MAX_MARKERS = 10_000;
 
-  /** Past it no typing is said. */
+  /** Beyond this limit, new typing indicators are dropped. */
   private static final int MAX_TYPING = 256;
 
   private final LinkedHashMap<String, Long> markers = new LinkedHashMap<>();
@@ -45,7 +46,7 @@ final class Signals {
     }
   }
 
-  /** The server says how far this user has read. */
+  /** Records the read position confirmed by the server. */
   void marked(String roomId, long seq) {
     Long wanted = markers.get(roomId);
     if (wanted != null && wanted <= seq) {
@@ -53,7 +54,7 @@ final class Signals {
     }
   }
 
-  /** The user is no longer in that room. */
+  /** Drops the pending signals for a room. */
   void forget(String roomId) {
     markers.remove(roomId);
     unsentMarkers.remove(roomId);
@@ -72,9 +73,9 @@ final class Signals {
   }
 
   /**
-   * A frame was too large for the server, and only this one can be.
+   * Drops the presence subscription, the only frame that can exceed the server's size limit.
    *
-   * @return false when there was no list
+   * @return false if there was no subscription
    */
   boolean forgetWatched() {
     boolean was = !watched.isEmpty();
@@ -100,7 +101,7 @@ final class Signals {
     typing.clear();
   }
 
-  /** The next to say; null when there is none. */
+  /** Returns the next frame to send, or null if there is none. */
   @Nullable ClientFrame next() {
     if (watchUnsent) {
       watchUnsent = false;

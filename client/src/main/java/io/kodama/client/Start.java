@@ -1,12 +1,14 @@
 package io.kodama.client;
 
-/** Where the listener begins in a room of which no cursor is known. */
+/** Where the listener starts in a room that has no stored cursor. */
 public enum Start {
   /**
-   * With the next message: what is older is read when wanted, with {@link KodamaClient#history}.
-   * For people's clients.
+   * Start with the next message. Fetch older ones on demand with {@link KodamaClient#history}.
+   * Suitable for interactive clients.
    */
   LATEST,
-  /** With the first message ever. For bots and archives that must see everything. */
+  /**
+   * Start with the room's first message. Suitable for bots and archives that need every message.
+   */
   FIRST
 }

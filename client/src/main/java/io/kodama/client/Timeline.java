@@ -9,30 +9,30 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The newest messages of a room as a screen shows them: as they are now, without a gap, and with
- * the changes that the user wants and the server does not have yet. It begins with a page that is
- * read as soon as there is a connection, and from then on follows the room over any absence.
+ * A live view of a room's newest messages: current, without gaps, and with the user's pending
+ * changes applied optimistically. It loads the first page once connected and stays current across
+ * reconnects.
  *
- * <p>It keeps at most 10,000 messages; past them it lets go of the oldest. Any thread.
+ * <p>Holds at most 10,000 messages and evicts the oldest. Thread-safe.
  */
 public final class Timeline implements AutoCloseable {
 
   private static final int PAGE = 100;
   private static final int MAX_KEPT = 10_000;
 
-  /** Stands for the end of the room. */
+  /** Denotes the end of the room. */
   private static final long NEWEST = Long.MAX_VALUE;
 
-  /** What a timeline needs of its client. */
+  /** The client operations that a timeline uses. */
   interface Source {
 
-    /** Fails while there is no connection. */
+    /** Returns the message API. Throws if the client has not connected. */
     PostApi api();
 
-    /** The same messages as the user wants them to be. */
+    /** Returns the messages with the user's pending changes applied. */
     List<Post> preview(String roomId, List<Post> posts);
 
-    /** Messages are kept that were read when the room stood there. */
+    /** Reports that the timeline now holds messages that were read at this revision. */
     void joined(String roomId, long rev);
 
     void closed(Timeline timeline);
@@ -45,7 +45,7 @@ public final class Timeline implements AutoCloseable {
   private final TreeMap<Long, Post> kept = new TreeMap<>();
   private volatile boolean hasPage;
 
-  /** Whether the room has older messages. */
+  /** Whether the room has older messages than those held. */
   private boolean isCut;
 
   private volatile boolean hasBefore;
@@ -61,19 +61,19 @@ public final class Timeline implements AutoCloseable {
     return roomId;
   }
 
-  /** What there is to see, ascending by {@code seq}; never changes itself. */
+  /** Returns an immutable snapshot of the visible messages, in ascending {@code seq} order. */
   public List<Post> posts() {
     return posts;
   }
 
-  /** Whether {@link #loadBefore} brings older messages. */
+  /** Returns whether {@link #loadBefore} can load older messages. */
   public boolean hasBefore() {
     return hasBefore;
   }
 
   /**
-   * Reads older messages; does nothing where there are none. Blocks, and throws as {@link PostApi}
-   * does; before the first connection {@link DisconnectedException}.
+   * Loads older messages, if there are any. Blocks and throws like {@link PostApi}. Throws {@link
+   * DisconnectedException} before the first connection.
    */
   public void loadBefore() {
     long first = firstKept();
@@ -83,7 +83,7 @@ public final class Timeline implements AutoCloseable {
     }
   }
 
-  /** Reads the newest page, unless it is there. */
+  /** Loads the newest page, unless it is already loaded. */
   void load() {
     if (!hasPage) {
       join(source.api().read(roomId, PostRange.newest().limit(PAGE)), NEWEST);
@@ -91,16 +91,17 @@ public final class Timeline implements AutoCloseable {
   }
 
   /**
-   * @param before the message that the page ends before, or {@link #NEWEST}
+   * @param before the {@code seq} that the page ends before, or {@link #NEWEST}
    */
   private void join(PostPage page, long before) {
     lock.lock();
     try {
       if (before == NEWEST ? hasPage : kept.isEmpty() || kept.firstKey() != before) {
-        return; // it is not wanted any more
+        return; // the page is obsolete
       }
       if (before == NEWEST && !page.posts().isEmpty()) {
-        kept.headMap(page.posts().getFirst().seq()).clear(); // from before a long absence
+        kept.headMap(page.posts().getFirst().seq())
+            .clear(); // drop messages from before a long disconnect
       }
       hasPage = true;
       isCut = page.hasMore();
@@ -117,7 +118,7 @@ public final class Timeline implements AutoCloseable {
     kept.merge(post.seq(), post, Post::updated);
   }
 
-  /** The next message of the room. */
+  /** Appends the room's next message. */
   void add(Post post) {
     lock.lock();
     try {
@@ -136,7 +137,7 @@ public final class Timeline implements AutoCloseable {
     listener.run();
   }
 
-  /** Newer states of messages, which it may have or not; or other wishes of the user. */
+  /** Applies newer states to the messages held, and reapplies the user's pending changes. */
   void update(List<Post> states) {
     lock.lock();
     try {
@@ -150,7 +151,7 @@ public final class Timeline implements AutoCloseable {
     listener.run();
   }
 
-  /** What it has is void. */
+  /** Discards all messages. */
   void clear() {
     lock.lock();
     try {
@@ -169,7 +170,7 @@ public final class Timeline implements AutoCloseable {
     posts = hasPage ? source.preview(roomId, List.copyOf(kept.values())) : List.of();
   }
 
-  /** The oldest message that it has; {@link ChangeFeeds#NOTHING} without any. */
+  /** Returns the oldest {@code seq} held, or {@link ChangeFeeds#NOTHING} if there is none. */
   long firstKept() {
     lock.lock();
     try {
@@ -179,7 +180,7 @@ public final class Timeline implements AutoCloseable {
     }
   }
 
-  /** It follows the room no longer. */
+  /** Stops updating this timeline. */
   @Override
   public void close() {
     source.closed(this);

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The timelines that the application has open. Any thread. */
+/** Manages the application's open timelines. Thread-safe. */
 final class Timelines implements Timeline.Source {
 
   private static final Logger LOG = LoggerFactory.getLogger(Timelines.class);
   private static final Backoff RETRY = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
 
-  /** The newest connection. */
+  /** The resources of the most recent connection. */
   private record Link(
       Supplier<PostApi> api, ChangeFeeds changes, Executor threads, String userId) {}
 
@@ -43,9 +43,9 @@ final class Timelines implements Timeline.Source {
   }
 
   /**
-   * There is a connection.
+   * Loads the timelines on a new connection.
    *
-   * @param threads end with it
+   * @param threads an executor that is shut down with the connection
    */
   void connected(Supplier<PostApi> api, ChangeFeeds changes, Executor threads, String userId) {
     link = new Link(api, changes, threads, userId);
@@ -72,7 +72,7 @@ final class Timelines implements Timeline.Source {
           return;
         } catch (ProblemException e) {
           if (e.status() == 404) {
-            return; // not a room of this user
+            return; // the user cannot access this room
           }
           LOG.atWarn().log("messages could not be read yet: {}", e.toString());
         } catch (RuntimeException e) {
@@ -81,11 +81,14 @@ final class Timelines implements Timeline.Source {
         Thread.sleep(RETRY.wait(failures, random));
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // the connection is gone
+      Thread.currentThread().interrupt(); // the connection has closed
     }
   }
 
-  /** The oldest message of a room that is shown; {@link ChangeFeeds#NOTHING} without any. */
+  /**
+   * Returns the oldest {@code seq} shown for a room, or {@link ChangeFeeds#NOTHING} if there is
+   * none.
+   */
   long firstKept(String roomId) {
     return open.stream()
         .filter(timeline -> timeline.roomId().equals(roomId))
@@ -102,12 +105,12 @@ final class Timelines implements Timeline.Source {
     tell(post.roomId(), timeline -> timeline.add(post));
   }
 
-  /** Newer states of messages; or, without any, other wishes of the user. */
+  /** Applies newer message states. With an empty list, only reapplies the pending changes. */
   void update(String roomId, List<Post> states) {
     tell(roomId, timeline -> timeline.update(states));
   }
 
-  /** What is shown of a room is void. */
+  /** Clears and reloads the timelines of a room. */
   void restart(String roomId) {
     tell(
         roomId,
@@ -117,7 +120,7 @@ final class Timelines implements Timeline.Source {
         });
   }
 
-  /** What an application's listener throws stops nothing. */
+  /** Runs an action on each timeline of a room. Listener exceptions are logged and ignored. */
   private void tell(String roomId, Consumer<Timeline> what) {
     for (Timeline timeline : open) {
       if (timeline.roomId().equals(roomId)) {
@@ -130,7 +133,7 @@ final class Timelines implements Timeline.Source {
     }
   }
 
-  // --- what a timeline needs
+  // --- Timeline.Source
 
   @Override
   public PostApi api() {

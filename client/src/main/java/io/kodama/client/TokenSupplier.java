@@ -1,26 +1,26 @@
 package io.kodama.client;
 
-/** Where the client gets its tokens; called on a virtual thread of its own, and may block. */
+/** Supplies access tokens to the client. Called on a dedicated virtual thread and may block. */
 @FunctionalInterface
 public interface TokenSupplier {
 
-  /** Why a token is wanted. */
+  /** The reason for a token request. */
   enum Need {
-    /** For a new connection; one that is still good will do. */
+    /** For a new connection. A cached token that is still valid is acceptable. */
     CONNECT,
-    /** The last one is about to expire or was refused: it must be a new one. */
+    /** The last token was rejected or is about to expire, so a new one is required. */
     FRESH
   }
 
   /**
-   * A token.
+   * Returns an access token.
    *
-   * @throws UnauthenticatedException when there can be none any more; the client stops for good
-   * @throws Exception any other: the client tries again later
+   * @throws UnauthenticatedException if no token can ever be obtained; the client stops permanently
+   * @throws Exception for any other failure; the client retries later
    */
   AccessToken token(Need need) throws Exception;
 
-  /** One token for as long as the server takes it. */
+  /** Returns a supplier of one token, which is used until the server rejects it. */
   static TokenSupplier fixed(String token) {
     return need -> {
       if (need == Need.FRESH) {

@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the supplier, on a virtual thread of its own, and does not wait for ever. Remembers the
- * newest token for the calls over HTTP.
+ * Calls the token supplier on a virtual thread, with a timeout. Caches the latest token for HTTP
+ * requests.
  */
 final class Tokens {
 
@@ -32,7 +32,7 @@ final class Tokens {
     return newest;
   }
 
-  /** Ends what is asked now and later. */
+  /** Cancels the current request and all future ones. */
   void stop() {
     stopped = true;
     FutureTask<AccessToken> task = asking.get();
@@ -42,11 +42,11 @@ final class Tokens {
   }
 
   /**
-   * A token.
+   * Returns a token from the supplier.
    *
-   * @throws UnauthenticatedException when there will be none
-   * @throws java.util.concurrent.CancellationException when stopped
-   * @throws Exception what the supplier throws, and {@link TimeoutException}
+   * @throws UnauthenticatedException if no token can ever be obtained
+   * @throws java.util.concurrent.CancellationException if stopped
+   * @throws Exception the supplier's exception, or {@link TimeoutException}
    */
   AccessToken token(Need need) throws Exception {
     Duration limit = time.realTime(timeout);

@@ -1,6 +1,6 @@
 package io.kodama.client;
 
-/** Too many calls are waiting in the client; nothing was sent. */
+/** Indicates that too many requests are pending in the client. Nothing was sent. */
 public final class TooManyRequestsException extends KodamaException {
 
   private static final long serialVersionUID = 1L;

@@ -1,6 +1,6 @@
 package io.kodama.client;
 
-/** There is no valid token and there will be none. */
+/** Indicates that no valid token exists and none can be obtained. */
 public final class UnauthenticatedException extends KodamaException {
 
   private static final long serialVersionUID = 1L;

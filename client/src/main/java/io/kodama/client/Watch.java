@@ -4,7 +4,7 @@ import io.kodama.client.frame.LiveEvent;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One listener's interest in the live events of a room. Any thread. */
+/** One listener's subscription to the live events of a room. Thread-safe. */
 public final class Watch implements AutoCloseable {
 
   private final String roomId;
@@ -29,7 +29,7 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * @param name of the event; null when it is the watching
+   * @param name the event name, or null if the subscription was rejected
    */
   void refuse(@Nullable String name, RefusedException reason) {
     if (!ended) {
@@ -37,7 +37,7 @@ public final class Watch implements AutoCloseable {
     }
   }
 
-  /** Hears nothing more; other listeners of the room go on. Idempotent. */
+  /** Cancels this subscription without affecting other listeners of the room. Idempotent. */
   @Override
   public void close() {
     ended = true;

@@ -17,38 +17,40 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rooms whose live events are wanted, by whom, and what is so for now in them. The server has
- * one list of them, which is told anew on each connection. Not thread-safe: {@link Outbound} has
- * the lock; listeners are told outside of it, on the client's thread.
+ * Tracks live event subscriptions, their listeners and the retained values of each room. The server
+ * keeps one room list per connection, which is resent after each reconnect.
+ *
+ * <p>Not thread-safe: guarded by {@link Outbound}. Listeners are called outside the lock, on the
+ * client thread.
  */
 final class WatchedRooms {
 
   private static final int MAX_ROOMS = 100;
 
-  /** Most values that are known of a room; as on the server, the oldest goes. */
+  /** Maximum retained values per room. As on the server, the oldest is evicted. */
   private static final int MAX_KEPT = 1_000;
 
-  /** From one list to the next. */
+  /** Minimum interval between updates of the room list. */
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** What the server says after all that a room keeps. */
+  /** The event that the server sends after a room's retained values. */
   private static final String WATCHERS = "watchers";
 
-  /** An event for one listener. */
+  /** An event to deliver to one listener. */
   record Telling(Watch watch, LiveEvent event) {
     void tell() {
       watch.tell(event);
     }
   }
 
-  /** One value: of a name, or of a name and a connection. */
+  /** Identifies a retained value by name, and for connection-scoped values also by connection. */
   private record Key(String name, @Nullable String from) {}
 
   private static final class Room {
     final Set<Watch> watches = new LinkedHashSet<>();
     final LinkedHashMap<Key, LiveEvent> kept = new LinkedHashMap<>();
 
-    /** What is kept as far as an earlier connection knew. */
+    /** Retained values from an earlier connection that the server has not yet confirmed. */
     final Set<Key> unsure = new HashSet<>();
 
     boolean refused;
@@ -58,14 +60,14 @@ final class WatchedRooms {
   private final List<Watch> newcomers = new ArrayList<>();
   private boolean changed;
 
-  /** What the server has; null when it is to be told anew. */
+  /** The room list last sent to the server, or null if it must be resent. */
   private @Nullable Set<String> told = Set.of();
 
   private long notBefore = Long.MIN_VALUE;
 
   /**
-   * @return whether the listener has to be told what is known
-   * @throws IllegalStateException when there are too many rooms
+   * @return whether known retained values must be delivered to the listener
+   * @throws IllegalStateException if too many rooms are watched
    */
   boolean begin(Watch watch) {
     Room room = rooms.get(watch.roomId());
@@ -87,7 +89,10 @@ final class WatchedRooms {
     return !room.kept.isEmpty() && newcomers.add(watch);
   }
 
-  /** What is known stays until the server has heard of it: another may begin to watch right now. */
+  /**
+   * Removes a subscription. The room's state remains until the list is sent, because another
+   * listener may subscribe first.
+   */
   boolean end(Watch watch) {
     Room room = rooms.get(watch.roomId());
     changed = true;
@@ -105,7 +110,7 @@ final class WatchedRooms {
     }
   }
 
-  /** The user is in that room from now on. */
+  /** Resubscribes after the user joined a room. */
   boolean joined(String roomId) {
     Room room = rooms.get(roomId);
     if (room != null) {
@@ -114,7 +119,7 @@ final class WatchedRooms {
     return room != null;
   }
 
-  /** The user is no longer in that room. */
+  /** Clears the retained values after the user left a room. */
   boolean left(String roomId) {
     Room room = rooms.get(roomId);
     if (room != null) {
@@ -129,7 +134,7 @@ final class WatchedRooms {
     changed = true;
   }
 
-  /** The list to be said now; null when the server has it. */
+  /** Returns the room list to send now, or null if no update is due. */
   @Nullable ClientFrame next(long now) {
     if (!changed || now < notBefore) {
       return null;
@@ -155,7 +160,7 @@ final class WatchedRooms {
     return changed ? Math.max(notBefore, now) : Outbox.NEVER;
   }
 
-  /** What listeners that came later have to hear. */
+  /** Returns the retained values to deliver to new listeners. */
   List<Telling> greet() {
     List<Telling> tellings = new ArrayList<>();
     for (Watch watch : newcomers) {
@@ -192,7 +197,8 @@ final class WatchedRooms {
   }
 
   /**
-   * @return whether it is news: with each list the server tells again all that it keeps
+   * @return whether the value changed; the server resends all retained values after each list
+   *     update
    */
   private static boolean keep(Room room, LiveEvent event) {
     Key key = new Key(event.name(), event.keep() == Keep.HERE ? event.from() : null);
@@ -207,7 +213,7 @@ final class WatchedRooms {
     return !event.equals(before);
   }
 
-  /** The same for who was not there: who comes later has missed nothing. */
+  /** Returns a copy with the given data and no missed events, as a new listener receives it. */
   private static LiveEvent with(LiveEvent event, String data) {
     return new LiveEvent(
         event.roomId(),
@@ -225,10 +231,11 @@ final class WatchedRooms {
   }
 
   /**
-   * The server refused something.
+   * Handles a rejection from the server.
    *
-   * @param retryAt when to say the list again, if it was that
-   * @return who has to hear of it; nobody when it was neither a room to watch nor an event in one
+   * @param retryAt when to resend the room list, if that was rejected
+   * @return the subscriptions to notify; empty if the rejection concerns neither a watched room nor
+   *     an event in one
    */
   List<Watch> refused(ServerFrame.Refusal refusal, long retryAt) {
     Room room = rooms.get(refusal.roomId());

@@ -1,7 +1,9 @@
 /**
- * The live connection for applications: {@code KodamaClient} keeps it up, sends each message until
- * it is acked, and hands every message of every room to one listener, in order and once. {@code
- * http} has the HTTP API, {@code frame} the frames, {@code raw} a socket for tests.
+ * The WebSocket client. {@code KodamaClient} keeps the connection open, retries each message until
+ * it is acked, and delivers every message of every room to one listener, once and in order.
+ *
+ * <p>The {@code http} package has the HTTP API, {@code frame} has the protocol frames, and {@code
+ * raw} has a low-level socket for tests.
  */
 @NullMarked
 package io.kodama.client;

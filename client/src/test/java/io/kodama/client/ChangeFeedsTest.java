@@ -25,7 +25,10 @@ class ChangeFeedsTest {
     assertThat(feeds.take(changes(3, 4, false))).as("3 is missing").isFalse();
   }
 
-  /** It would not say which reactions are one's own, of a message that the first page left out. */
+  /**
+   * A pushed change would not identify the user's own reactions to a message that the first page
+   * omitted.
+   */
   @Test
   void shouldTakeNothingUnaskedBetweenTwoPagesOfAnAnswer() throws InterruptedException {
     assertThat(feeds.resume("a", 201)).isTrue();

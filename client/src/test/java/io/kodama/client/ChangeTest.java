@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a message looks like until the server has a change of it. */
+/** Tests the optimistic preview of a pending change. */
 class ChangeTest {
 
   private static final Attachment PLAN =

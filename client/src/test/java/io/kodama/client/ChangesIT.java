@@ -28,10 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of messages after they came, and what the user wants to become of them. */
+/** Tests receiving and sending message changes. */
 class ChangesIT extends LiveClientFixture {
 
-  /** An application that keeps each message as it is now. */
+  /** A listener that stores the current state of each message. */
   private static final class Keeper implements KodamaListener {
 
     final Map<Long, Post> kept = new ConcurrentSkipListMap<>();
@@ -79,7 +79,10 @@ class ChangesIT extends LiveClientFixture {
             });
   }
 
-  /** What is missing, too much or not as it is now, of the messages from one on. */
+  /**
+   * Returns the missing, extra and outdated messages from {@code firstSeq} on, compared with the
+   * server.
+   */
   private Set<Post> unlikeAFreshRead(Collection<Post> held, long firstSeq) {
     Set<Post> unlike = new HashSet<>(held);
     for (Post post : server.posts("a")) {
@@ -178,7 +181,7 @@ class ChangesIT extends LiveClientFixture {
     assertThat(timeline.posts()).isEqualTo(server.posts("a"));
   }
 
-  // --- what the user wants
+  // --- outgoing changes
 
   private List<String> shown(Timeline timeline) {
     return timeline.posts().stream().map(post -> post.message().content()).toList();
@@ -260,7 +263,7 @@ class ChangesIT extends LiveClientFixture {
     await().untilAsserted(() -> assertThat(server.posts("a").getFirst().reactions()).hasSize(1));
   }
 
-  // --- everything at once
+  // --- random faults
 
   @ParameterizedTest
   @ValueSource(longs = {8, 24, 28, 33})
@@ -301,7 +304,7 @@ class ChangesIT extends LiveClientFixture {
     awaitTheSameAsAFreshRead(timeline);
   }
 
-  /** Some of what is told of a room is lost or comes twice, and some calls fail. */
+  /** Randomly drops or duplicates pushed frames and fails requests. */
   private static final class Faults implements Behaviour {
 
     private final Random dice;

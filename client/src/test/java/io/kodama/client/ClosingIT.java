@@ -22,7 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** Closing, at every moment, and setting up. */
+/** Tests closing the client in every state, and builder validation. */
 class ClosingIT extends LiveClientFixture {
 
   @Test

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A listener that keeps all it hears. */
+/** A listener that records all callbacks. */
 class Heard implements KodamaListener {
 
   final List<Message> messages = new CopyOnWriteArrayList<>();

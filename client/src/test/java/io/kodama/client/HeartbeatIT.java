@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Telling a dead server from a quiet one, and from a slow listener. */
+/**
+ * Verifies that the client distinguishes a dead server from an idle one and from a slow listener.
+ */
 class HeartbeatIT extends LiveClientFixture {
 
   private static final Duration HEARTBEAT = Duration.ofMillis(40);
@@ -94,8 +96,7 @@ class HeartbeatIT extends LiveClientFixture {
     assertThat(entered.await(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
     CompletionStage<Ack> ack = client.send("b", "its ack lies unread");
     await().until(() -> !server.heard(ClientFrame.Send.class).isEmpty());
-    // Five times its heartbeat and more than the answer timeout: the client itself still says it
-    // lives.
+    // Five heartbeats exceed the response timeout. The client must keep sending pings.
     passHeartbeats(5);
     // Once this marker arrives, no write that began before the last advance is still in progress.
     client.typing("b", true);
@@ -144,7 +145,8 @@ class HeartbeatIT extends LiveClientFixture {
         online(builder().listener(listener).maxInFlight(1_000).answerTimeout(answerTimeout));
     List<CompletionStage<Ack>> acks = new ArrayList<>();
     for (int i = 0; i < 450; i++) {
-      acks.add(client.send("room" + i, "🌲".repeat(4_000))); // 7 MB, more than the system buffers
+      acks.add(
+          client.send("room" + i, "🌲".repeat(4_000))); // 7 MB, more than the socket buffers hold
     }
     queued.set(true);
 

@@ -21,7 +21,8 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 
 /**
- * The live client and a server that misbehaves over real sockets; closes what a test leaves open.
+ * Base class for tests of the client against a fake server on real sockets. Closes all clients
+ * after each test.
  */
 abstract class LiveClientFixture {
 
@@ -54,7 +55,7 @@ abstract class LiveClientFixture {
     };
   }
 
-  /** The first connection gets no answer to anything any more. */
+  /** Returns a behavior in which the first connection gets no responses. */
   static Behaviour deaf() {
     return new Behaviour() {
       @Override

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class LiveEventsIT extends LiveClientFixture {
 
-  /** Keeps what it hears, but for how many watch. */
+  /** Records live events, except watcher counts. */
   private static final class Ear implements LiveEventListener {
 
     final List<LiveEvent> events = new CopyOnWriteArrayList<>();

@@ -9,9 +9,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A time source under which no timeout expires unless the test asks for it. The client's writer
- * checks this clock four times per heartbeat or answer timeout, whichever is shorter, in real time.
- * A test that advances the clock should therefore set one of them to a few milliseconds.
+ * A time source under which no timeout expires unless the test triggers it.
+ *
+ * <p>The client's writer checks this clock four times per heartbeat or response timeout, whichever
+ * is shorter, in real time. A test that advances the clock should therefore set one of them to a
+ * few milliseconds.
  */
 final class ManualTime implements TimeSource {
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** That whatever a client hears of a room, its user sees what {@code docs/wire} says. */
+/** Verifies message ordering against the scenarios in {@code docs/wire}. */
 class OrderingExamplesTest {
 
   private static final String ROOM = "18236051738700";
@@ -67,7 +67,7 @@ class OrderingExamplesTest {
     return List.of();
   }
 
-  /** A field that holds one number, or several, or is absent. */
+  /** Reads a field that holds one number or an array, or is absent. */
   private static List<Long> seqs(JsonNode step, String name) {
     List<Long> seqs = new ArrayList<>();
     JsonNode value = step.path(name);

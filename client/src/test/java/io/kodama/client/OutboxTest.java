@@ -170,7 +170,9 @@ class OutboxTest {
     assertThat(outbox.size()).isEqualTo(3);
   }
 
-  /** Any mixture of acks, refusals and losses: nothing is lost, doubled or overtaken in a room. */
+  /**
+   * For any mix of acks, rejections and disconnects, no message is lost, duplicated or reordered.
+   */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16})
   void shouldKeepTheOrderOfEveryRoomWhateverHappens(long seed) {

@@ -23,9 +23,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Everything goes wrong at random, both ways at once, and then it is counted: each message that the
- * client sent is acked, is in the log once, and in each room in the order sent; the listener has
- * heard each message of each room once and in order. A seed that fails is to be kept in the list.
+ * Injects random faults in both directions, then verifies that each sent message is acked and
+ * stored once in send order, and that the listener received each message once and in order. Add any
+ * seed that fails to the list.
  */
 class RandomFaultsIT extends LiveClientFixture {
 
@@ -90,7 +90,7 @@ class RandomFaultsIT extends LiveClientFixture {
     assertThat(client.pending()).isZero();
   }
 
-  /** A few percent of everything, until stopped. */
+  /** Injects each kind of fault with a small probability, until stopped. */
   private static final class Faults implements Behaviour {
 
     private final Random dice;
@@ -124,7 +124,7 @@ class RandomFaultsIT extends LiveClientFixture {
           default -> connection.drop();
         }
       } catch (UncheckedIOException e) {
-        // it had ended already
+        // the connection was already closed
       }
     }
 

@@ -10,7 +10,7 @@ import io.kodama.client.http.KodamaApi;
 import java.net.URI;
 import java.nio.file.Path;
 
-/** The example of README.md; {@link ReadmeIT} keeps the two the same. */
+/** The examples of README.md. {@link ReadmeIT} verifies that the two are identical. */
 final class ReadmeExample {
 
   private ReadmeExample() {}

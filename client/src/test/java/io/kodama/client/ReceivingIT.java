@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Each message of each room, once and in order. */
+/** Verifies that each message of each room is delivered once and in order. */
 class ReceivingIT extends LiveClientFixture {
 
   @Test

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Coming back, or not, and when. */
+/** Tests whether and when the client reconnects. */
 class ReconnectIT extends LiveClientFixture {
 
   @ParameterizedTest

@@ -17,7 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** What is neither sent nor received as a message. */
+/** Tests signals, history requests and token renewal. */
 class RequestsIT extends LiveClientFixture {
 
   @Test

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two lives of one client, with its state on disk. */
+/** Tests restarting a client whose state is stored on disk. */
 class RestartIT extends LiveClientFixture {
 
   @TempDir Path folder;

@@ -68,7 +68,7 @@ class RoomFeedsTest {
     assertThat(kept).containsEntry("a", 5L);
     assertThat(seqs(feeds.live(message("a", 6)))).containsExactly(6L);
     assertThat(feeds.resume("a", 6)).isTrue();
-    feeds.locate("a", 5); // an answer from a standby that is late says nothing of that kind
+    feeds.locate("a", 5); // a stale response from a lagging standby does not indicate a restore
     assertThat(feeds.live(message("a", 6))).isEmpty();
     assertThat(asked).isEmpty();
   }
@@ -142,7 +142,7 @@ class RoomFeedsTest {
     assertThat(feeds.live(message("a", 6))).containsExactly(message("a", 6), deleted);
   }
 
-  /** Changes that are read over HTTP can overtake the message itself. */
+  /** Changes fetched over HTTP can overtake their message. */
   @Test
   void shouldGiveOutWhatComesAfterItsChangeAsItIsNow() {
     feeds.locate("a", 5);
@@ -215,7 +215,10 @@ class RoomFeedsTest {
     assertThat(asked).containsExactly(new Asked("a", 1, 0, Duration.ZERO));
   }
 
-  /** Any mixture of lost, double and late messages and pages: each seq once and in order. */
+  /**
+   * For any mix of lost, duplicate and late messages and pages, each seq is delivered once and in
+   * order.
+   */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16})
   void shouldGiveOutEachMessageOnceAndInOrderWhateverHappens(long seed) {

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** From {@code send} to its ack, whatever comes in between. */
+/** Tests sending messages until they are acked, under various failures. */
 class SendingIT extends LiveClientFixture {
 
   @Test

@@ -15,8 +15,8 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /**
- * Knows when the newest backup was made, whatever makes them. Looks once a minute, on a thread of
- * its own, since they may be on a slow disk far away; asking is for any thread.
+ * Tracks the time of the newest backup, whichever tool created it. Polls once a minute on a
+ * dedicated thread, because backups may be on slow remote storage. The getters are thread-safe.
  */
 final class BackupWatch implements AutoCloseable {
 
@@ -28,7 +28,7 @@ final class BackupWatch implements AutoCloseable {
   private volatile Optional<Instant> oldest = Optional.empty();
 
   /**
-   * @param times when those were made that are there now
+   * @param times returns the creation times of the existing backups
    */
   BackupWatch(Callable<List<Instant>> times) {
     this.times = times;
@@ -44,7 +44,7 @@ final class BackupWatch implements AutoCloseable {
     return newest;
   }
 
-  /** Of those that are still there. */
+  /** Returns the time of the oldest retained backup. */
   Optional<Instant> oldest() {
     return oldest;
   }
@@ -62,8 +62,9 @@ final class BackupWatch implements AutoCloseable {
   }
 
   /**
-   * When files or folders were changed last that are in a folder. An empty file is a dump that
-   * failed. In a folder of {@code kodama backup take} the copies count, not the log between them.
+   * Returns the modification times of a folder's entries. Empty files are ignored as failed dumps.
+   * In a folder written by {@code kodama backup take}, only base backups count, not the WAL
+   * archive.
    */
   static List<Instant> in(Path folder) throws IOException {
     Path copies = folder.resolve("base");

@@ -37,14 +37,14 @@ import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
 /**
- * One process of a cluster, on a PostgreSQL, a Redis and a RabbitMQ that are shared by all. Waits
- * for each of them when it is still starting.
+ * The adapters of a cluster node, which shares PostgreSQL, Redis and RabbitMQ with the other nodes.
+ * Waits for each service that is still starting.
  */
 final class ClusterComposition implements Ports {
 
   private static final InstantSource CLOCK = InstantSource.system();
 
-  /** How long a database may take that starts together with this process. */
+  /** How long to wait for a database that starts at the same time as this process. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final Config config;
@@ -99,7 +99,7 @@ final class ClusterComposition implements Ports {
     }
   }
 
-  /** Workers make message ids, the API those of users and rooms. */
+  /** Workers generate message ids, and the API generates user and room ids. */
   private static boolean makesIds(Config config) {
     return config.roles().contains(ServerRole.WORKER) || config.roles().contains(ServerRole.API);
   }
@@ -245,7 +245,10 @@ final class ClusterComposition implements Ports {
     return new RedisSampleBoard(redis, CLOCK);
   }
 
-  /** What was accepted is with the broker or answered busy; other processes read on. */
+  /**
+   * Accepted drafts are either with the broker or rejected as busy. Other nodes continue to
+   * consume.
+   */
   @Override
   public void refuseDrafts() {
     RabbitIngestLog opened = log.ifOpened();

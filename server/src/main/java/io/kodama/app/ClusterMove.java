@@ -20,8 +20,8 @@ import java.time.InstantSource;
 import java.util.function.Consumer;
 
 /**
- * Takes an embedded server's data to a cluster: first while people chat, to see that it works and
- * how long it takes, and once more when the server has stopped.
+ * Migrates an embedded server's data to a cluster. Run it first while the server is in use, to
+ * verify and time the migration, and again after the server has stopped.
  */
 public final class ClusterMove {
 
@@ -31,9 +31,9 @@ public final class ClusterMove {
   private final Consumer<String> progress;
 
   /**
-   * @param from of the embedded server, whose installation is open
-   * @param to of the cluster, none of whose servers runs yet
-   * @param progress told a line now and then
+   * @param from the configuration of the embedded server, whose installation is open
+   * @param to the configuration of the cluster, whose nodes must not be running yet
+   * @param progress receives progress messages
    */
   public ClusterMove(Installation installation, Config from, Config to, Consumer<String> progress) {
     this.installation = installation;
@@ -42,7 +42,7 @@ public final class ClusterMove {
     this.progress = progress;
   }
 
-  /** Can be repeated until people write in the cluster. */
+  /** Runs the migration. It can be repeated until users write in the cluster. */
   public void run() throws StartFailure {
     if (from.composition() != Composition.EMBEDDED || to.composition() != Composition.CLUSTER) {
       throw new StartFailure(
@@ -93,7 +93,7 @@ public final class ClusterMove {
 
   private void moveFiles(CoreStores stores) throws StartFailure, IOException {
     if (from.s3().isPresent() || new FileStore(stores.database()).count() == 0) {
-      return; // they lie where a cluster finds them
+      return; // the files are in S3, where the cluster can read them, or there are none
     }
     try (Lifecycle lifecycle = new Lifecycle()) {
       FileVaults.Place place =
@@ -120,7 +120,7 @@ public final class ClusterMove {
     }
   }
 
-  /** With them everybody stays signed in. */
+  /** Copies the signing keys, so that sessions remain valid. */
   private void copyKeys() throws StartFailure {
     Path ours = from.auth().keyFile();
     Path theirs = to.auth().keyFile();

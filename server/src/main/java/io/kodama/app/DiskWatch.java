@@ -15,12 +15,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says in the log, in the metrics and to load balancers when the disk of the data folder runs out,
- * and in the log when it has room again. One thread looks; asking is for any and does not block.
+ * Monitors the disk of the data folder. Reports low or exhausted space through the log, metrics and
+ * readiness, and logs the recovery. One thread polls; reads are thread-safe and non-blocking.
  */
 final class DiskWatch implements AutoCloseable {
 
-  /** Its name among the checks of {@link Readiness}. */
+  /** The name of the {@link Readiness} check. */
   static final String CHECK = "disk";
 
   private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
@@ -36,7 +36,7 @@ final class DiskWatch implements AutoCloseable {
   private volatile Level level = Level.ROOM;
 
   /**
-   * @param disk looks at the disk of the folder
+   * @param disk measures the folder's disk
    */
   DiskWatch(Path folder, Supplier<DataDisk> disk) {
     this.folder = folder.toAbsolutePath().normalize();
@@ -52,7 +52,7 @@ final class DiskWatch implements AutoCloseable {
         job.guard(this::look), PERIOD.toMillis(), PERIOD.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Looks once. Only one thread at a time. */
+  /** Checks the disk once. Must not be called concurrently. */
   void look() {
     DataDisk now = disk.get();
     seen = now;

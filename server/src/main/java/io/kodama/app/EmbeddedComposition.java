@@ -40,10 +40,12 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
-/** Everything in this process, on a PostgreSQL that it starts in its data folder. */
+/**
+ * The adapters of embedded mode: in-memory services and a PostgreSQL started in the data folder.
+ */
 final class EmbeddedComposition implements Ports {
 
-  /** Of the 100 that the embedded PostgreSQL takes; more busy ones would not make it faster. */
+  /** The embedded PostgreSQL allows 100 connections, but a larger pool would not be faster. */
   private static final int POOL_SIZE = 16;
 
   private static final Duration DB_TIMEOUT = Duration.ofSeconds(10);

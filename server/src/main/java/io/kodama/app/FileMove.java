@@ -15,16 +15,21 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.function.Consumer;
 
-/** Moves the files of an installation between its two places, while its servers run or not. */
+/**
+ * Migrates an installation's files between the local folder and S3, whether or not its servers are
+ * running.
+ */
 public final class FileMove {
 
   private FileMove() {}
 
   /**
-   * @param toStore from the folder to the store; otherwise back
-   * @param removes whether files go from where they were
-   * @param progress told a line now and then
-   * @return whether every file is where it is to be
+   * Runs the migration.
+   *
+   * @param toStore true to migrate from the folder to S3, false for the reverse
+   * @param removes whether to delete files from the source
+   * @param progress receives progress messages
+   * @return whether every file is at the destination
    */
   public static boolean run(
       Installation installation,

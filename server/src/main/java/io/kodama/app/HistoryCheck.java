@@ -16,8 +16,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks whether every message is in PostgreSQL or in Cassandra, and gives up those that are in
- * neither when told how many they are. While the servers run or not.
+ * Checks that every message is in PostgreSQL or Cassandra. Messages in neither are marked as
+ * deleted if the administrator confirms their number. Works whether or not the servers are running.
  */
 public final class HistoryCheck {
 
@@ -30,9 +30,11 @@ public final class HistoryCheck {
   }
 
   /**
-   * @param toGiveUp how many the administrator knows to be lost. With nodes or a keyspace that are
-   *     not the servers', all seem so: nothing is given up unless the number is right.
-   * @return whether every room can be read to its beginning now
+   * Runs the check.
+   *
+   * @param toGiveUp the number of messages that the administrator confirms as lost. With the wrong
+   *     nodes or keyspace all messages appear lost, so nothing changes unless this number matches.
+   * @return whether the full history of every room is now readable
    */
   public static boolean run(
       Installation installation, Config config, OptionalLong toGiveUp, Consumer<String> lines)
@@ -82,11 +84,11 @@ public final class HistoryCheck {
   }
 
   /**
-   * @param firsts the first lost place of each look that found some
+   * @param firsts the first lost position of each batch that had losses
    */
   record Losses(long count, List<MessagePlace> firsts, long outdatedRooms) {}
 
-  /** Names what is lost too. */
+  /** Scans all messages and reports the lost ones. */
   Losses look() {
     List<MessagePlace> firsts = new ArrayList<>();
     long seen = 0;
@@ -114,9 +116,9 @@ public final class HistoryCheck {
   }
 
   /**
-   * A line for each run.
+   * Prints one line per contiguous range.
    *
-   * @param lost of one room, ascending
+   * @param lost positions in one room, in ascending order
    */
   private void name(List<MessagePlace> lost) {
     int first = 0;

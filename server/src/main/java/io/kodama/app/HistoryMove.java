@@ -12,12 +12,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves the messages of an installation between PostgreSQL and Cassandra, while its servers run or
- * not, and compares afterwards. What is moved stays, whenever it ends.
+ * Migrates an installation's messages between PostgreSQL and Cassandra and verifies the result.
+ * Works whether or not the servers are running. Progress is kept if it is interrupted.
  */
 public final class HistoryMove {
 
-  /** Later ones bring what servers had written meanwhile. */
+  /** Later rounds migrate the messages that servers wrote during earlier ones. */
   private static final int MOST_ROUNDS = 5;
 
   private final RemoteMoves moves;
@@ -31,9 +31,11 @@ public final class HistoryMove {
   }
 
   /**
-   * @param toCassandra otherwise back into PostgreSQL
-   * @param progress told a line now and then
-   * @return whether every message is where it is to be
+   * Runs the migration.
+   *
+   * @param toCassandra true to migrate to Cassandra, false to migrate back to PostgreSQL
+   * @param progress receives progress messages
+   * @return whether every message is at the destination
    */
   public static boolean run(
       Installation installation, Config config, boolean toCassandra, Consumer<String> progress)
@@ -60,7 +62,7 @@ public final class HistoryMove {
     }
   }
 
-  /** Whether every message is where it is to be. */
+  /** Returns whether every message is at the destination. */
   boolean run() {
     moves.begin(way);
     long moved = 0;

@@ -26,16 +26,16 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * The stores of an installation, for a command that looks after it, whether its servers run or not:
- * an embedded server that runs lends its database, and for one that does not run the database is
- * started for the moment. Blocks.
+ * Gives administrative commands access to an installation's stores, whether or not its servers are
+ * running. Connects to the database of a running embedded server, or starts that database
+ * temporarily. Blocking.
  */
 public final class Installation implements AutoCloseable {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Duration POLL = Duration.ofMillis(100);
 
-  /** What one command needs. */
+  /** Enough for one command. */
   private static final int POOL_SIZE = 2;
 
   private static final Duration DB_TIMEOUT = Duration.ofSeconds(10);
@@ -58,9 +58,10 @@ public final class Installation implements AutoCloseable {
   }
 
   /**
-   * Opens what is there; only a server makes a data folder.
+   * Opens an existing installation. Only a server creates a data folder.
    *
-   * @throws StartFailure also where no server ever ran: then nothing is made
+   * @throws StartFailure if it cannot be opened or no server has ever run here, in which case
+   *     nothing is created
    */
   public static Installation open(Config config) throws StartFailure {
     if (config.composition() == Composition.EMBEDDED) {
@@ -114,7 +115,7 @@ public final class Installation implements AutoCloseable {
     return Files.exists(folder.resolve("postgres"));
   }
 
-  /** Whether an embedded server runs on it. */
+  /** Returns whether an embedded server is running on it. */
   public boolean isServed() {
     return isServed;
   }
@@ -128,9 +129,9 @@ public final class Installation implements AutoCloseable {
   }
 
   /**
-   * New ids of users, rooms and invitations. The number in them is drawn, and never that of an
-   * embedded server: should a process of a cluster have it and make one in the same millisecond,
-   * the database refuses the second.
+   * Generates ids for users, rooms and invitations. The node number is random and never that of an
+   * embedded server. If a cluster node has the same number and generates an id in the same
+   * millisecond, the database rejects the duplicate.
    */
   public LongSupplier ids() {
     return ids;
@@ -158,7 +159,7 @@ public final class Installation implements AutoCloseable {
     }
   }
 
-  /** The server may be starting at this moment. */
+  /** Waits for the database of a server that may still be starting. */
   private static RunningPostgres running(Path dataFolder) throws StartFailure {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (System.nanoTime() - deadline < 0) {

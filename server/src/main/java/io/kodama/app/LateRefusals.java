@@ -10,9 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the senders of drafts that were acked, because the log had them, and could not become
- * messages afterwards. Who sent over HTTP has no connection to be told on. Any thread; does not
- * block.
+ * Notifies senders of drafts that were acked by the ingest log but later rejected. HTTP senders
+ * have no connection and are not notified. Thread-safe and non-blocking.
  */
 final class LateRefusals implements Consumer<Refused> {
 

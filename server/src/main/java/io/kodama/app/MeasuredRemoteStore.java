@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** A remote store whose answers are counted and timed. */
+/** Decorates an external message store with request count and latency metrics. */
 record MeasuredRemoteStore(RemoteMessageStore store, Metrics metrics)
     implements RemoteMessageStore {
 

@@ -23,8 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The files that settings name, looked at before anything starts: what is wrong with them is said
- * at once, and not when the database runs and the first of them is needed.
+ * Validates the files that settings refer to before anything starts, so that errors are reported
+ * immediately instead of on first use.
  */
 public final class NamedFiles {
 
@@ -38,11 +38,11 @@ public final class NamedFiles {
 
   public NamedFiles(Config config, InstantSource clock) {
     this.clock = clock;
-    if (config.http().acme().isEmpty()) { // or the authority gives it
+    if (config.http().acme().isEmpty()) { // with ACME, the certificate is obtained automatically
       config.http().tls().ifPresent(this::lookAt);
     }
     Path keys = config.auth().keyFile();
-    if (Files.exists(keys)) { // or it is made
+    if (Files.exists(keys)) { // a missing key file is created
       lookAt("auth.key-file", keys, () -> SigningKeys.loadOrCreate(keys));
     }
     config
@@ -57,7 +57,7 @@ public final class NamedFiles {
   }
 
   /**
-   * @throws StartFailure naming everything that keeps the server from starting, one a line
+   * @throws StartFailure listing every problem, one per line
    */
   static void require(Config config, InstantSource clock) throws StartFailure {
     List<String> problems = new NamedFiles(config, clock).problems();
@@ -108,12 +108,12 @@ public final class NamedFiles {
     }
   }
 
-  /** What keeps the server from starting, one sentence each. */
+  /** Returns the problems that prevent startup, one sentence each. */
   public List<String> problems() {
     return List.copyOf(problems);
   }
 
-  /** What will do so soon. */
+  /** Returns the problems that will soon prevent startup. */
   public List<String> warnings() {
     return List.copyOf(warnings);
   }

@@ -12,15 +12,15 @@ import io.kodama.platform.runtime.StartFailure;
 import java.util.function.LongSupplier;
 
 /**
- * The ports of this process, with the adapters of a composition behind them. A port is opened when
- * it is first asked for, so that a process has only the connections of its own roles; each names
- * itself in {@link Readiness} then. One thread asks.
+ * The ports of this process, backed by the adapters of a composition. Each port is opened on first
+ * use, so that a process has only the connections that its roles need, and then registers with
+ * {@link Readiness}. Not thread-safe.
  */
 interface Ports extends Adapters, AutoCloseable {
 
   CoreStores stores();
 
-  /** New ids, unique in the system; not for a process that is only a gateway, which makes none. */
+  /** Generates system-wide unique ids. Not available in a gateway-only process. */
   LongSupplier ids();
 
   IngestSource source() throws StartFailure;
@@ -31,7 +31,7 @@ interface Ports extends Adapters, AutoCloseable {
 
   SampleBoard board() throws StartFailure;
 
-  /** Closes the writing side of the ingest log, if there is one, while workers still run. */
+  /** Closes the producer side of the ingest log, if it is open, while workers are still running. */
   void refuseDrafts();
 
   /** Closes everything that was opened. */

@@ -27,8 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * What needs nothing but a core, made on threads of its own while the dependencies start. Each
- * getter waits for its own part.
+ * Runs CPU-bound initialization on separate threads while the dependencies start. Each getter waits
+ * only for its own result.
  */
 final class Preparations {
 
@@ -84,7 +84,7 @@ final class Preparations {
                     .setClassPathResolvingEnabled(false)));
   }
 
-  /** The caller starts it. */
+  /** The caller must start it. */
   Revocations revocations() {
     return revocations;
   }
@@ -120,8 +120,8 @@ final class Preparations {
   }
 
   /**
-   * Not on virtual threads: all of this loads classes, which holds a virtual thread to its carrier,
-   * and there is one carrier for each core. See {@link CarrierThreads}.
+   * Uses platform threads, because class loading pins a virtual thread to its carrier and there is
+   * only one carrier per core. See {@link CarrierThreads}.
    */
   private static <T> CompletableFuture<T> aside(Supplier<T> work) {
     return CompletableFuture.supplyAsync(

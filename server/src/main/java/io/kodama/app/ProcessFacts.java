@@ -6,7 +6,7 @@ import io.kodama.platform.runtime.Version;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 
-/** What the API says of this process. */
+/** Provides the status of this process to the API. */
 record ProcessFacts(String processId, Metrics metrics, Samples samples) implements ServerFacts {
 
   @Override

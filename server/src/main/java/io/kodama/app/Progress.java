@@ -3,7 +3,7 @@ package io.kodama.app;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** What a command that takes long says meanwhile. For one thread. */
+/** Prints the progress of a long-running command. Not thread-safe. */
 final class Progress {
 
   private static final Duration BETWEEN_LINES = Duration.ofSeconds(5);
@@ -19,7 +19,7 @@ final class Progress {
     lines.accept(line);
   }
 
-  /** True every few seconds: time to say how far it has come. */
+  /** Returns true every few seconds, when a progress line should be printed. */
   boolean isDue() {
     boolean isTime = System.nanoTime() - told > BETWEEN_LINES.toNanos();
     if (isTime) {

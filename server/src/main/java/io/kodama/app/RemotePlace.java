@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reaches the remote store. Its library lies in the folder {@code cassandra} beside the server's
- * jar, and is loaded here and by nobody else: a server that is told of no such store does without.
+ * Connects to the external message store. Its library is in the folder {@code cassandra} next to
+ * the server's jar and is loaded only here, so a server without this store does not need it.
  */
 final class RemotePlace {
 
@@ -36,11 +36,11 @@ final class RemotePlace {
   private RemotePlace() {}
 
   /**
-   * Has stores use the one that the configuration names, and waits for it while it starts; where it
-   * names none, they must not need any. Blocks.
+   * Attaches the configured store, waiting for it to start. If none is configured, verifies that no
+   * messages are stored in one. Blocking.
    *
-   * @return what was reached; closed with the stores
-   * @throws StartFailure when it does not answer in time, or there is no library for it
+   * @return the connected store, which is closed with the stores
+   * @throws StartFailure if it does not respond in time or its library is missing
    */
   static Optional<RemoteMessageService.Reached> open(
       Config config, CoreStores stores, Duration patience, Metrics metrics) throws StartFailure {
@@ -90,7 +90,9 @@ final class RemotePlace {
     return loaded.isPresent() ? loaded.get() : besideServer();
   }
 
-  /** Its classes are needed for as long as the server runs. */
+  /**
+   * The class loader is never closed, because its classes are needed for the life of the server.
+   */
   private static RemoteMessageService besideServer() throws StartFailure {
     Path folder = own().resolveSibling(LIBRARY);
     URLClassLoader library =
@@ -119,7 +121,7 @@ final class RemotePlace {
     return jars;
   }
 
-  /** The server's jar, or the folder of its classes. */
+  /** Returns the path of the server's jar or class folder. */
   private static Path own() throws StartFailure {
     try {
       return Path.of(RemotePlace.class.getProtectionDomain().getCodeSource().getLocation().toURI());

@@ -8,7 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** A command that runs for hours does not end because a store was slow once. */
+/** Retries store operations, so that a transient outage does not abort a long-running command. */
 final class Retries {
 
   private static final int ATTEMPTS = 8;
@@ -16,8 +16,10 @@ final class Retries {
   private Retries() {}
 
   /**
-   * @param step that may be repeated
-   * @throws StoreUnavailableException when it fails time after time
+   * Runs a step with exponential backoff.
+   *
+   * @param step must be safe to repeat
+   * @throws StoreUnavailableException if every attempt fails
    */
   static <T> T of(Supplier<T> step, Progress progress) {
     Backoff backoff =

@@ -18,7 +18,7 @@ final class Roles {
 
   private static final InstantSource CLOCK = InstantSource.system();
 
-  /** How long a gateway may take to begin to receive. */
+  /** How long a gateway may take to start receiving. */
   private static final Duration OPENING = Duration.ofSeconds(30);
 
   private final Config config;
@@ -35,7 +35,10 @@ final class Roles {
     this.metrics = metrics;
   }
 
-  /** A gateway that receives what is committed from now on; the caller drains and closes it. */
+  /**
+   * Opens a gateway that receives all messages committed from now on. The caller drains and closes
+   * it.
+   */
   Gateway openGateway(Lifecycle lifecycle) throws StartFailure {
     Gateway gateway =
         new Gateway(

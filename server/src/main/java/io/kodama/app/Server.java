@@ -54,20 +54,22 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A running server: the roles of one process on the adapters of its composition, behind one port.
- * {@link #start} and {@link #close} block; several servers may run in one JVM.
+ * {@link #start} and {@link #close} block. Several servers can run in one JVM.
  *
- * <p>Started: adapters, gateway, worker, API, and the port last, so that whoever reaches it is
- * served. Stopped in reverse: first it is no longer ready, for load balancers to see; WebSockets
- * are sent elsewhere, then what uses the API; the port closes when the requests under way are
- * answered; the ingest log closes when what it has accepted is stored or handed over; the worker
- * ends; then the gateway and the adapters.
+ * <p>The startup order is adapters, gateway, worker, API and finally the port, so that every
+ * accepted connection can be served.
+ *
+ * <p>Shutdown runs in reverse. Readiness fails first, for load balancers to see. WebSocket clients
+ * and then API clients are redirected. The port closes when in-flight requests have completed. The
+ * ingest log closes when its accepted drafts are stored or handed off. Then the worker, the gateway
+ * and the adapters stop.
  */
 public final class Server implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Server.class);
   private static final InstantSource CLOCK = InstantSource.system();
 
-  /** All dependencies answered a moment ago, so this is the time of a round of checks. */
+  /** All dependencies have just responded, so this only needs to cover one round of checks. */
   private static final Duration FIRST_CHECKS = Duration.ofSeconds(10);
 
   private final Config config;
@@ -78,7 +80,7 @@ public final class Server implements AutoCloseable {
   private final @Nullable CertificateRenewal certificate;
   private @Nullable DemoChat demo;
 
-  /** What a server is for. */
+  /** Whether the server runs normally or as a demo. */
   private enum Purpose {
     USE,
     DEMO
@@ -140,9 +142,9 @@ public final class Server implements AutoCloseable {
   }
 
   /**
-   * Starts what the configuration asks for; returns when it can be used.
+   * Starts the configured roles and returns when the server is usable.
    *
-   * @throws StartFailure when it cannot be; nothing is left running then
+   * @throws StartFailure if startup fails, in which case nothing is left running
    */
   public static Server start(Config config) throws StartFailure {
     return start(config, Purpose.USE);
@@ -155,9 +157,9 @@ public final class Server implements AutoCloseable {
   }
 
   /**
-   * The same for a server that is to show the demo: only there can its accounts be used.
+   * Starts a demo server, the only kind on which the demo accounts are enabled.
    *
-   * @throws StartFailure when it cannot be; nothing is left running then
+   * @throws StartFailure if startup fails, in which case nothing is left running
    */
   public static Server startForDemo(Config config) throws StartFailure {
     return start(config, Purpose.DEMO);
@@ -169,12 +171,12 @@ public final class Server implements AutoCloseable {
         : Traces.oneIn(config.tracing().oneIn(), config.tracing().endpoint(), config.serverName());
   }
 
-  /** The port that it listens on, also when a free one was to be taken. */
+  /** Returns the bound port, even if an ephemeral one was requested. */
   public int port() {
     return http.port();
   }
 
-  /** Where a browser on this machine reaches it. */
+  /** Returns the URL for a browser on this machine. */
   public String url() {
     String host = config.http().host();
     boolean local = List.of("0.0.0.0", "::", "127.0.0.1", "::1").contains(host);
@@ -182,12 +184,12 @@ public final class Server implements AutoCloseable {
     return (config.http().tls().isPresent() ? "https://" : "http://") + name + ":" + port();
   }
 
-  /** Empty where there is no API to sign in at. */
+  /** Returns the demo chat, or empty if this process has no API role. */
   public Optional<DemoChat> demo() {
     return Optional.ofNullable(demo);
   }
 
-  /** Reads again what may change while it runs: the certificate. Connections go on. */
+  /** Reloads the TLS certificate. Open connections are not affected. */
   public void reload() {
     if (certificate == null) {
       LOG.info("nothing to read again: no certificate is set, and other files are read at a start");
@@ -196,7 +198,7 @@ public final class Server implements AutoCloseable {
     }
   }
 
-  /** Stops everything in order. Idempotent; who calls meanwhile waits for the end. */
+  /** Stops all components in order. Idempotent; concurrent callers wait for completion. */
   @Override
   public void close() {
     lifecycle.close();
@@ -213,7 +215,7 @@ public final class Server implements AutoCloseable {
     };
   }
 
-  /** Before the port opens, so that nobody slips in. */
+  /** Runs before the port opens, so that disabled demo accounts cannot sign in. */
   private static void prepareDemo(Purpose purpose, CoreStores stores, Revocations revocations) {
     DemoAccounts demo = new DemoAccounts(stores.users(), CLOCK);
     switch (purpose) {
@@ -232,7 +234,7 @@ public final class Server implements AutoCloseable {
     }
   }
 
-  /** Every process samples itself, for whoever watches. */
+  /** Starts sampling this process for monitoring. */
   private Samples sample(Ports ports) throws StartFailure {
     ProcessSample.Identity identity =
         new ProcessSample.Identity(
@@ -302,7 +304,7 @@ public final class Server implements AutoCloseable {
     return new Site(api.router(preparations.vertx()), ui);
   }
 
-  /** Before anybody asks for the certificate. */
+  /** Starts ACME. Must run before the certificate is first read. */
   private void acme() throws StartFailure {
     HttpConfig http = config.http();
     if (http.acme().isPresent() && http.tls().isPresent()) {
@@ -359,7 +361,10 @@ public final class Server implements AutoCloseable {
     }
   }
 
-  /** What may answer in a moment. A full disk has been told already, and waiting frees nothing. */
+  /**
+   * Returns the failing checks that may recover soon. A full disk has already been logged, and
+   * waiting does not free space.
+   */
   private List<String> silent() {
     return readiness.failing().stream().filter(name -> !name.equals(DiskWatch.CHECK)).toList();
   }

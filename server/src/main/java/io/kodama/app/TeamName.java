@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Tells what administrators call the server, so that nobody who asks for the page waits for the
- * database: at once what is changed in this process, and within ten seconds what another one of a
- * cluster changes. Makes a virtual thread.
+ * Pushes the server's name to a listener, so that web app requests never wait for the database.
+ * Changes in this process apply immediately, and changes on other nodes within ten seconds. Starts
+ * a virtual thread.
  */
 final class TeamName implements AutoCloseable {
 
@@ -31,7 +31,7 @@ final class TeamName implements AutoCloseable {
     return name;
   }
 
-  /** One after the other, so that what was read last is told last. */
+  /** Synchronized, so that the name read last is published last. */
   private synchronized void tell() {
     told.accept(rules.now().name());
   }

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers what an operator looks after. Any thread; does not block. */
+/**
+ * Collects maintenance status: disk space, certificate expiry and backups. Thread-safe and
+ * non-blocking.
+ */
 final class UpkeepWatch implements Supplier<Upkeep> {
 
   private final Config config;
@@ -21,8 +24,8 @@ final class UpkeepWatch implements Supplier<Upkeep> {
   private final BackupWatch backups;
 
   /**
-   * @param certificate of the port; null when it speaks no TLS
-   * @param nightly those that this server makes itself
+   * @param certificate the port's certificate, or null without TLS
+   * @param nightly the backups that this server creates itself
    */
   UpkeepWatch(
       Config config,
@@ -57,7 +60,10 @@ final class UpkeepWatch implements Supplier<Upkeep> {
         backups.oldest().orElse(null));
   }
 
-  /** Of a cluster's process only the key is there: its database has a disk of its own. */
+  /**
+   * Embedded mode only. A cluster node keeps only its key there, and its database has a separate
+   * disk.
+   */
   private Upkeep.Disk disk() {
     DataDisk disk = DataDisk.of(config.dataDir());
     return new Upkeep.Disk(disk.freeBytes(), disk.totalBytes());

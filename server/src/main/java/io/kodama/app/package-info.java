@@ -1,7 +1,7 @@
 /**
- * Puts a server together: opens the adapters of a composition, starts the steps in the order in
- * which they need each other and stops them in reverse. Nothing else knows which adapters run.
- * Begin with {@link io.kodama.app.Server}.
+ * Assembles a server: opens the adapters of a composition, starts the components in dependency
+ * order and stops them in reverse. No other package knows which adapters are in use. The entry
+ * point is {@link io.kodama.app.Server}.
  */
 @NullMarked
 package io.kodama.app;

@@ -5,14 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of a room, as those who read about it see it.
+ * A file in a room, as shown to readers.
  *
- * @param name as people see it, never a path
- * @param contentType what the bytes are, whatever they were said to be
- * @param size in bytes, of what is kept
- * @param shape null for what is not to be looked at
- * @param durationMs null for what does not play, or where it is not known how long
- * @param previews how wide the smaller pictures of it are, in pixels, the smallest first
+ * @param name the display name, never a path
+ * @param contentType the type detected from the content, not the declared one
+ * @param size the stored size in bytes
+ * @param shape null if the file is not visual
+ * @param durationMs null if the file is not playable or the duration is unknown
+ * @param previews the widths of its thumbnails in pixels, smallest first
  */
 public record Attachment(
     FileId fileId,
@@ -23,24 +23,27 @@ public record Attachment(
     @Nullable Long durationMs,
     List<Integer> previews) {
 
-  /** The most files that one message has. */
+  /** The maximum number of files per message. */
   public static final int MAX_IN_MESSAGE = 10;
 
   /**
-   * In pixels, as shown: turned as the camera was held.
+   * The display size in pixels, after applying the camera's rotation.
    *
    * @param width greater than zero
    * @param height greater than zero
    */
   public record Shape(int width, int height) {}
 
-  /** What stands in a message of files alone, for clients that know none: a name in each line. */
+  /**
+   * Returns the fallback text of a message that has only files, for clients without file support:
+   * one name per line.
+   */
   public static String content(List<Attachment> files) {
     return files.isEmpty()
         ? Message.DELETED_CONTENT
         : String.join("\n", files.stream().map(Attachment::name).toList());
   }
 
-  /** For how long a file may wait until a message takes it up. */
+  /** How long a file may remain unattached to a message. */
   public static final Duration MAX_UNATTACHED_AGE = Duration.ofDays(1);
 }

@@ -5,25 +5,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What people can press below a message; the program that sent it hears who did.
+ * A button below a message. The bot that sent the message is notified of each press.
  *
- * @param id what the program knows it by, another one for each of a message
- * @param label what people read
- * @param style null for one like any
+ * @param id the bot's identifier for it, unique within the message
+ * @param label the visible text
+ * @param style null for the default style
  */
 public record Button(String id, String label, @Nullable Style style) {
 
-  /** Most of a message. */
+  /** The maximum number of buttons per message. */
   public static final int MOST = 5;
 
-  /** Longest id and label, in Unicode code points. */
+  /** The maximum length of an id or label, in Unicode code points. */
   public static final int LONGEST = 64;
 
-  /** How it stands out. */
+  /** The visual emphasis of a button. */
   public enum Style {
-    /** What people are expected to press. */
+    /** The expected action. */
     PRIMARY(1),
-    /** What cannot be taken back. */
+    /** An irreversible action. */
     DANGER(2);
 
     private final int number;
@@ -32,18 +32,18 @@ public record Button(String id, String label, @Nullable Style style) {
       this.number = number;
     }
 
-    /** The one with a number of {@link Button#styleNumber}; null for one that is unknown here. */
+    /** Returns the style for a {@link Button#styleNumber}, or null if the number is unknown. */
     public static @Nullable Style of(int number) {
       return Arrays.stream(values()).filter(one -> one.number == number).findFirst().orElse(null);
     }
   }
 
-  /** The style as servers tell it each other; 0 for none. */
+  /** Returns the number that represents the style between servers, or 0 for none. */
   public int styleNumber() {
     return style == null ? 0 : style.number;
   }
 
-  /** Whether a message may have these. */
+  /** Returns true if a message may have these buttons. */
   public static boolean areGood(List<Button> buttons) {
     return buttons.size() <= MOST
         && buttons.stream().allMatch(Button::isGood)

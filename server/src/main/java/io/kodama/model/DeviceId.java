@@ -1,13 +1,13 @@
 package io.kodama.model;
 
 /**
- * The name a client gives the device it runs on; unique for one user only.
+ * A client-chosen device identifier, unique only per user.
  *
- * @param value 1 to 128 code points, none of them a control character or a lone surrogate
+ * @param value 1 to 128 code points, without control characters or unpaired surrogates
  */
 public record DeviceId(String value) {
 
-  /** What a device id must be, for who sent another. */
+  /** The error message for an invalid device id. */
   public static final String RULE =
       "device_id must be 1 to 128 characters, none a control character";
 

@@ -6,17 +6,19 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message on its way: accepted from its sender, not yet committed, without {@code seq}.
+ * A message that has been accepted but not yet committed, and so has no {@code seq}.
  *
- * @param clientId the sender's own id; with room and sender it identifies the message forever
- * @param content as long as its type may have it, see {@link MessageText}; empty where there are
- *     only files, whose names take its place
- * @param acceptedAt when the server took it from the sender, by the clock of the accepting node,
- *     milliseconds
- * @param origin the connection that hears of a late refusal; null when it came over HTTP
- * @param placement as its sender wants it: the messages in it may be gone, or answers themselves
- * @param fileIds of its files as its sender wants them: they may be gone
- * @param buttons below it
+ * @param clientId the sender's id for the message; with the room and the sender, it identifies the
+ *     message permanently
+ * @param content within the length limit of its type (see {@link MessageText}); empty if there are
+ *     only files, whose names then replace it
+ * @param acceptedAt when the server accepted it, by the accepting node's clock, with millisecond
+ *     precision
+ * @param origin the connection to notify of a later rejection; null if it was sent over HTTP
+ * @param placement as requested by the sender; the referenced messages may be gone or may
+ *     themselves be replies
+ * @param fileIds the files requested by the sender, which may be gone
+ * @param buttons the buttons shown below it
  */
 public record Draft(
     RoomId roomId,
@@ -30,7 +32,7 @@ public record Draft(
     List<FileId> fileIds,
     List<Button> buttons) {
 
-  /** One without buttons. */
+  /** Creates a draft without buttons. */
   public Draft(
       RoomId roomId,
       UserId userId,
@@ -54,7 +56,7 @@ public record Draft(
         List.of());
   }
 
-  /** One without files. */
+  /** Creates a draft without files. */
   public Draft(
       RoomId roomId,
       UserId userId,
@@ -67,7 +69,7 @@ public record Draft(
     this(roomId, userId, clientId, messageType, content, acceptedAt, origin, placement, List.of());
   }
 
-  /** One that stands in the room and answers nothing. */
+  /** Creates a top-level draft that is not a reply. */
   public Draft(
       RoomId roomId,
       UserId userId,
@@ -80,9 +82,9 @@ public record Draft(
   }
 
   /**
-   * A WebSocket connection, as seen from everywhere in the cluster.
+   * Identifies a WebSocket connection across the cluster.
    *
-   * @param gatewayId the running gateway process, unique to each start of it
+   * @param gatewayId the gateway process, unique to each start
    * @param connectionId unique within that process
    */
   public record Origin(String gatewayId, long connectionId) {}

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What an emoji of the server is called: 2 to 30 letters, digits, {@code _}, {@code +} and {@code
- * -}, in any script, with one letter at least, so that no time of day is one. Capital and wide
- * letters are small and narrow ones. Between colons it is a reaction.
+ * The name of a custom emoji: 2 to 30 letters, digits, {@code _}, {@code +} and {@code -}, in any
+ * script. At least one letter is required, so that a time of day is never a name. Case and
+ * character width are normalized. Enclosed in colons, the name is a reaction.
  */
 public record EmojiName(String text) {
 
@@ -17,7 +17,7 @@ public record EmojiName(String text) {
   private static final int SHORTEST = 2;
   private static final int LONGEST = ReactionText.MAX_CODE_POINTS - 2;
 
-  /** Also with colons around it; empty when it can be none. */
+  /** Parses a name with or without colons. Returns empty if it is invalid. */
   public static Optional<EmojiName> of(String text) {
     if (text.length() > 4 * LONGEST) {
       return Optional.empty();

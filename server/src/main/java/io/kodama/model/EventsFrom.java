@@ -1,14 +1,14 @@
 package io.kodama.model;
 
-/** Who publishes live events in a room. */
+/** Who may publish live events in a room. */
 public enum EventsFrom {
   MEMBERS,
-  /** Its owner and admins. */
+  /** The room's owner and admins. */
   ADMINS,
-  /** The application behind the server, and nobody else. */
+  /** Only the backend application. */
   BACKEND;
 
-  /** Where nobody has chosen. */
+  /** Returns the default for a room type. */
   public static EventsFrom usual(RoomType type) {
     return type == RoomType.CHANNEL ? ADMINS : MEMBERS;
   }

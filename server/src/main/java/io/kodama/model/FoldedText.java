@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.function.UnaryOperator;
 
 /**
- * A text in the form in which it is looked for, which still knows where each of its characters
- * stood. Immutable; any thread.
+ * Text folded for search, with a mapping from each character back to its position in the original.
+ * Immutable and thread-safe.
  */
 public final class FoldedText {
 
@@ -17,7 +17,7 @@ public final class FoldedText {
 
   private final StringBuilder text;
 
-  /** For each character, where the first and the last of what it was made of stood. */
+  /** For each folded character, the range of the original text that produced it. */
   private int[] from;
 
   private int[] to;
@@ -29,14 +29,14 @@ public final class FoldedText {
   }
 
   /**
-   * As {@link Folding}, and besides: a dash behind kana is a long vowel, all quotation marks and
-   * all dashes are one. A run of white space is one blank.
+   * Folds like {@link Folding}. In addition, a dash after kana becomes a long vowel mark, quotation
+   * marks and dashes are unified, and a run of white space becomes one space.
    */
   public static FoldedText of(String original) {
     return fold(original, FoldedText::simply, Folding::of);
   }
 
-  /** Width, case and the way of composing a letter make no difference; accents and kana do. */
+  /** Folds only width, case and Unicode composition. Accents and kana stay distinct. */
   public static FoldedText literally(String original) {
     return fold(original, FoldedText::exactly, FoldedText::literal);
   }
@@ -45,7 +45,9 @@ public final class FoldedText {
     return Normalization.of(letter, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT).strip();
   }
 
-  /** What becomes of a character that stands alone; 0 when that takes a closer look. */
+  /**
+   * The fast path for a character without combining marks. Returns 0 if the slow path is needed.
+   */
   private interface Quickly {
     char fold(char c);
   }
@@ -114,7 +116,10 @@ public final class FoldedText {
     return script == UnicodeScript.KATAKANA || script == UnicodeScript.HIRAGANA || c == LONG_VOWEL;
   }
 
-  /** Whether it changes the letter before it: accents, sound marks, selectors of a variant. */
+  /**
+   * Returns true if the code point modifies the preceding letter: accents, sound marks and
+   * variation selectors.
+   */
   private static boolean belongs(int c) {
     if (c < 0x300) {
       return false;
@@ -126,7 +131,7 @@ public final class FoldedText {
         || c == 0xFF9F
         || c == 0x309B
         || c == 0x309C
-        || (c >= 0x1160 && c <= 0x11FF); // parts of a Korean syllable
+        || (c >= 0x1160 && c <= 0x11FF); // Hangul jamo
   }
 
   private void append(String part, int start, int end) {
@@ -155,21 +160,21 @@ public final class FoldedText {
     }
   }
 
-  /** The folded text. */
+  /** Returns the folded text. */
   public String text() {
     return text.toString();
   }
 
   /**
-   * Where a part of it stood.
+   * Returns the range of the original text for a range of the folded text.
    *
-   * @param start of the part, in characters of {@link #text}
-   * @param end behind it
+   * @param start the start index in {@link #text}
+   * @param end the exclusive end index
    */
   public Span origin(int start, int end) {
     return new Span(from[start], to[end - 1]);
   }
 
-  /** A part of a text, in characters (code points), from the first to before the last. */
+  /** A range of text in code points. The end is exclusive. */
   public record Span(int from, int to) {}
 }

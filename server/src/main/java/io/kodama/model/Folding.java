@@ -5,24 +5,24 @@ import java.text.Normalizer;
 import java.util.Locale;
 
 /**
- * The form in which names are looked for: what people see as the same text, or would type for it,
- * is the same here. Width, case, accents, hiragana and katakana, one way of composing a letter or
- * another, kinds and numbers of blanks, old and new forms of a kanji, and what cannot be seen make
- * no difference; か and が do. Any thread.
+ * Normalizes names for search, so that texts that look the same or are typed the same compare
+ * equal. It ignores width, case, accents, hiragana versus katakana, Unicode composition, the kind
+ * and number of spaces, old versus new kanji forms, and invisible characters. か and が stay
+ * distinct. Thread-safe.
  */
 public final class Folding {
 
-  /** Letters that Unicode does not take apart, and what is typed for them. */
+  /** Letters that Unicode does not decompose, and their usual transliterations. */
   private static final String WHOLE = "æøœđðħłŋþŧ";
 
   private static final String[] TYPED = {"ae", "o", "oe", "d", "d", "h", "l", "n", "th", "t"};
 
-  /** Forms of the same kanji, most of them in names, and the one that is mostly typed. */
+  /** Kanji variants, mostly used in names, and their common forms. */
   private static final String OLD = "髙﨑濵濱邉邊澤齋齊桒栁德惠廣國眞瀨條學榮櫻龍嶋嶌槇曾藏緖淸";
 
   private static final String NEW = "高崎浜浜辺辺沢斎斉桑柳徳恵広国真瀬条学栄桜竜島島槙曽蔵緒清";
 
-  /** The sound marks of kana, which are no accents: か and が are two letters. */
+  /** The kana sound marks, which are not accents: か and が are different letters. */
   private static final int VOICED = 0x3099;
 
   private static final int SEMI_VOICED = 0x309A;
@@ -31,9 +31,9 @@ public final class Folding {
 
   private Folding() {}
 
-  /** Without white space at its ends; folding twice changes nothing. */
+  /** Returns the folded text without leading or trailing white space. Idempotent. */
   public static String of(String text) {
-    // Sound marks that stand alone would become a blank and a mark.
+    // NFKD would turn a standalone sound mark into a space and a combining mark.
     String joined = text.replace('\u309B', (char) VOICED).replace('\u309C', (char) SEMI_VOICED);
     String apart = Normalization.of(joined, Normalizer.Form.NFKD).toUpperCase(Locale.ROOT);
     StringBuilder folded = new StringBuilder(apart.length());
@@ -63,20 +63,20 @@ public final class Folding {
     }
   }
 
-  /** The form that is mostly typed: 高 for 髙. */
+  /** Returns the common form of a kanji, such as 高 for 髙. */
   static char newForm(char kanji) {
     int old = kanji < 0x4E00 ? -1 : OLD.indexOf(kanji);
     return old < 0 ? kanji : NEW.charAt(old);
   }
 
-  /** Those that have a hiragana in the same place of its block. */
+  /** Returns true for katakana that have a hiragana at the same offset in its block. */
   private static boolean isKatakana(int c) {
     return (c >= 0x30A1 && c <= 0x30F6) || c == 0x30FD || c == 0x30FE;
   }
 
   /**
-   * Marks that any letter may have, and the points of Hebrew and Arabic, which are mostly left out.
-   * The vowels of Indian and Thai scripts are marks too, and no accents.
+   * Returns true for script-independent marks and for Hebrew and Arabic points, which are usually
+   * omitted. The vowel marks of Indic and Thai scripts are not accents.
    */
   private static boolean isAccent(int c) {
     if (Character.getType(c) != Character.NON_SPACING_MARK || c == VOICED || c == SEMI_VOICED) {

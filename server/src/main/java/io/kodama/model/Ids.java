@@ -3,7 +3,8 @@ package io.kodama.model;
 import java.util.Optional;
 
 /**
- * The one reading of decimal ids: canonical (no sign, no leading zero), positive, within 63 bits.
+ * Parses decimal ids, which must be canonical (no sign, no leading zero), positive and within 63
+ * bits.
  */
 public final class Ids {
 

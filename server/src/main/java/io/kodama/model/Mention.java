@@ -3,9 +3,9 @@ package io.kodama.model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who is named in a text, and where: from {@code @} to before what follows the name, in
+ * A mention and its range in the text, from the {@code @} to the exclusive end of the name, in
  * Unicode code points.
  *
- * @param userId null for everybody but the writer
+ * @param userId null for a mention of everyone except the author
  */
 public record Mention(int from, int to, @Nullable UserId userId) {}

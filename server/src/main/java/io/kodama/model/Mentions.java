@@ -9,38 +9,38 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where a text may name somebody as {@code @name}, without regard to case and width. Who has one of
- * the names only the store knows; the longest of a place counts. Any thread.
+ * Finds candidate {@code @name} mentions, ignoring case and character width. Only the store knows
+ * which names exist; the longest existing name at each position wins. Thread-safe.
  */
 public final class Mentions {
 
-  /** Names everybody but the writer. */
+  /** Mentions everyone except the author. */
   public static final String ALL = "all";
 
-  /** The longest user name, in code points. */
+  /** The maximum username length, in code points. */
   private static final int MAX_NAME = 64;
 
   private Mentions() {}
 
   /**
-   * A place in a text that may name somebody.
+   * A position in a text that may be a mention.
    *
-   * @param from where {@code @} stands, in code points
-   * @param names the longest first
+   * @param from the position of the {@code @}, in code points
+   * @param names the possible names, longest first
    */
   public record Place(int from, List<Name> names) {}
 
   /**
-   * @param text in the form in which names are compared
-   * @param to where the name ends, in code points
+   * @param text the normalized name
+   * @param to the end of the name, in code points
    */
   public record Name(String text, int to) {}
 
   /**
-   * The places of a text. Before {@code @} stands no ASCII letter or digit, as in an e-mail
-   * address, and a name does not end within a run of ASCII letters, digits and {@code _}; other
-   * scripts, which have no spaces, may stand right before and after. {@linkplain TextSpans Code and
-   * addresses} contain no mentions.
+   * Returns the candidate mentions of a text. The {@code @} must not follow an ASCII letter or
+   * digit, as it does in an email address, and a name cannot end inside a run of ASCII letters,
+   * digits and {@code _}. Characters of other scripts, which may not use spaces, can directly
+   * precede and follow a mention. {@linkplain TextSpans Code and addresses} contain no mentions.
    */
   public static List<Place> in(String text) {
     if (text.indexOf('@') < 0 && text.indexOf('＠') < 0) {
@@ -63,9 +63,9 @@ public final class Mentions {
   }
 
   /**
-   * Whom a text names: in each place the one with the longest name there.
+   * Resolves each candidate to the user with the longest matching name.
    *
-   * @param known who has which name; {@link #ALL} is nobody's
+   * @param known the users by name; {@link #ALL} maps to an empty value
    */
   public static List<Mention> of(List<Place> places, Map<String, Optional<UserId>> known) {
     List<Mention> mentions = new ArrayList<>(0);
@@ -152,7 +152,7 @@ public final class Mentions {
         || narrow == '-';
   }
 
-  /** Marks, and the sound marks of half-width katakana. */
+  /** Returns true for combining marks and the sound marks of half-width katakana. */
   private static boolean isPartOfLetter(int c) {
     int type = Character.getType(c);
     return type == Character.NON_SPACING_MARK
@@ -169,7 +169,7 @@ public final class Mentions {
     return c < 0x80 && Character.isLetterOrDigit(c);
   }
 
-  /** The ASCII character of a full-width one; others as they are. */
+  /** Converts a full-width character to ASCII and returns others unchanged. */
   private static int narrow(int c) {
     return c >= '！' && c <= '～' ? c - '！' + '!' : c;
   }

@@ -6,15 +6,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A committed message in its present state.
+ * A committed message in its current state.
  *
- * @param seq its place in the room: 1, 2, 3 … without gaps or reuse, the same for everyone
- * @param messageId unique in the system and ordered by time; not an order of delivery, that is
- *     {@code seq}
- * @param timestamp when it was accepted, UTC, milliseconds; never used to order anything
- * @param mentions whom its text names, in the order of the text
- * @param files that it has besides its text, in the order of its sender
- * @param buttons below it, in the order of its sender
+ * @param seq its sequence number in the room: 1, 2, 3 … without gaps or reuse, and the same for all
+ *     users
+ * @param messageId globally unique and ordered by time; the delivery order is given by {@code seq}
+ * @param timestamp when it was accepted, in UTC with millisecond precision; never used for ordering
+ * @param mentions the mentions, in text order
+ * @param files the attachments, in the sender's order
+ * @param buttons the buttons below it, in the sender's order
  */
 public record Message(
     RoomId roomId,
@@ -31,16 +31,16 @@ public record Message(
     List<Button> buttons,
     Revision revision) {
 
-  /** The type of a message that is nothing but its files. */
+  /** The type of a message that has only files. */
   public static final String FILE_TYPE = "file";
 
-  /** The type of a message that was deleted: what it said is gone for everybody. */
+  /** The type of a deleted message, whose content is removed for all users. */
   public static final String DELETED_TYPE = "deleted";
 
-  /** What stands in a deleted message, for clients that know no such type. */
+  /** The content of a deleted message, for clients that do not know the type. */
   public static final String DELETED_CONTENT = "—";
 
-  /** A plain message that nobody changed. */
+  /** Creates a plain, unchanged message. */
   public Message(
       RoomId roomId,
       long seq,
@@ -66,7 +66,7 @@ public record Message(
         Revision.NONE);
   }
 
-  /** Whether it is no more than its text, and nothing has happened to it. */
+  /** Returns true if the message has only text and has never been changed. */
   public boolean isPlain() {
     return placement.isPlain()
         && mentions.isEmpty()
@@ -80,27 +80,27 @@ public record Message(
   }
 
   /**
-   * The same after its author wrote it anew.
+   * Returns a copy with edited text.
    *
-   * @param newMentions whom the new text names
+   * @param newMentions the mentions in the new text
    */
   public Message edited(String newContent, List<Mention> newMentions, Instant at) {
     return with(
         writtenType(), newContent, placement, newMentions, files, buttons, revision.edited(at));
   }
 
-  /** The same after its author took the text away: what is left is its files. */
+  /** Returns a copy edited to remove the text, leaving only the files. */
   public Message withoutText(Instant at) {
     return withoutText().with(revision.edited(at));
   }
 
-  /** Its files alone, as if there had never been a text. */
+  /** Returns a copy with only the files, without marking it as edited. */
   public Message withoutText() {
     String names = Attachment.content(files);
     return with(FILE_TYPE, names, placement, List.of(), files, buttons, revision);
   }
 
-  /** The type that it has once there is a text. */
+  /** Returns the type that this message has once it has text. */
   public String writtenType() {
     return messageType.equals(FILE_TYPE) ? MessageText.DEFAULT_TYPE : messageType;
   }
@@ -109,7 +109,7 @@ public record Message(
     return with(messageType, content, placement, mentions, files, newButtons, revision);
   }
 
-  /** What is left of it for everybody. */
+  /** Returns the tombstone that remains after deletion. */
   public Message deleted() {
     return with(
         DELETED_TYPE,
@@ -122,7 +122,7 @@ public record Message(
   }
 
   /**
-   * @param at null: it is pinned no more
+   * @param at null to unpin
    */
   public Message pinned(@Nullable Instant at) {
     return with(revision.pinned(at));
@@ -132,7 +132,7 @@ public record Message(
     return with(messageType, content, newPlacement, newMentions, files, buttons, revision);
   }
 
-  /** The same with its files; where there is no text, their names stand for it. */
+  /** Returns a copy with these files. If there is no text, the file names become the content. */
   public Message with(List<Attachment> newFiles) {
     String newContent = messageType.equals(FILE_TYPE) ? Attachment.content(newFiles) : content;
     return with(messageType, newContent, placement, mentions, newFiles, buttons, revision);
@@ -147,7 +147,7 @@ public record Message(
   }
 
   /**
-   * @param replies null when nothing is left of its thread
+   * @param replies null if its thread has no replies left
    */
   public Message withReplies(@Nullable Replies replies) {
     return with(revision.withReplies(replies));

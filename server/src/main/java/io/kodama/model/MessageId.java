@@ -3,8 +3,8 @@ package io.kodama.model;
 import java.util.Optional;
 
 /**
- * The id of a message: a positive 64-bit number, ordered by time of creation, written as a decimal
- * string on every wire.
+ * A message id: a positive 64-bit number, ordered by creation time and serialized as a decimal
+ * string.
  *
  * @param value greater than zero
  */
@@ -16,7 +16,7 @@ public record MessageId(long value) implements Comparable<MessageId> {
     }
   }
 
-  /** The id that a text names, or nothing when no message can have such an id. */
+  /** Parses an id. Returns empty if the text is not a valid id. */
   public static Optional<MessageId> parse(String text) {
     return Ids.parse(text).map(MessageId::new);
   }
@@ -26,7 +26,7 @@ public record MessageId(long value) implements Comparable<MessageId> {
     return Long.compare(value, other.value);
   }
 
-  /** The decimal form that stands on the wire. */
+  /** Returns the decimal wire form. */
   @Override
   public String toString() {
     return Long.toString(value);

@@ -3,7 +3,8 @@ package io.kodama.model;
 import java.util.UUID;
 
 /**
- * What a message is known by before it has a place: who sent it where, under which id of theirs.
+ * Identifies a message before it has a sequence number: its room, its sender and the sender's
+ * client id.
  */
 public record MessageKey(RoomId roomId, UserId userId, UUID clientId) {
 

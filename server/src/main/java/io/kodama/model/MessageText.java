@@ -4,27 +4,29 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What may stand in a message. The one owner of these rules; any thread. */
+/** The single definition of the rules for message content. Thread-safe. */
 public final class MessageText {
 
-  /** Longest text, in Unicode code points. */
+  /** The maximum length of text, in Unicode code points. */
   public static final int MAX_CODE_POINTS = 4000;
 
-  /** Longest content of any other type, in bytes of UTF-8. */
+  /** The maximum size of content of any other type, in UTF-8 bytes. */
   public static final int MAX_OTHER_BYTES = 32_768;
 
-  /** The type of a message whose sender names none. */
+  /** The type used when the sender specifies none. */
   public static final String DEFAULT_TYPE = "text";
 
   private static final Set<String> RESERVED = Set.of(Message.DELETED_TYPE, Message.FILE_TYPE);
   private static final Pattern TYPE = Pattern.compile("[a-z0-9][a-z0-9_.-]{0,31}");
 
-  /** The verdict over a text. */
+  /** The result of validating content. */
   public enum Check {
     OK,
     EMPTY,
     TOO_LONG,
-    /** A NUL character or a lone surrogate: neither can be stored nor sent as UTF-8. */
+    /**
+     * Contains a NUL character or an unpaired surrogate, which cannot be stored or sent as UTF-8.
+     */
     NOT_TEXT
   }
 
@@ -57,8 +59,8 @@ public final class MessageText {
   }
 
   /**
-   * Whether a message would show as an empty bubble. Such a one is not taken any more; what was
-   * stored earlier stays. Content of other types is for programs, and theirs to judge.
+   * Returns true if a message would be displayed as empty. New blank messages are rejected; stored
+   * ones remain. Content of other types is for applications and is not checked.
    *
    * @param type null for {@link #DEFAULT_TYPE}
    */
@@ -70,12 +72,12 @@ public final class MessageText {
     return type == null || type.equals(DEFAULT_TYPE);
   }
 
-  /** Whether only the server gives messages this type. */
+  /** Returns true if only the server may assign this type. */
   public static boolean isReserved(String type) {
     return RESERVED.contains(type);
   }
 
-  /** Whether a {@code message_type} has the allowed form: 1 to 32 of {@code a-z 0-9 _ . -}. */
+  /** Returns true if a {@code message_type} is well-formed: 1 to 32 of {@code a-z 0-9 _ . -}. */
   public static boolean isType(String type) {
     return type.equals(DEFAULT_TYPE) || TYPE.matcher(type).matches();
   }

@@ -3,17 +3,17 @@ package io.kodama.model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a message stands in its room, and which other one it answers. It stays as it was sent.
+ * A message's thread, quote and visibility in its room. Fixed when the message is sent.
  *
- * @param quoteSeq the message that it answers
- * @param threadSeq the message that begins its thread; null when it stands in none
- * @param inRoom whether the room shows it too, and not only its thread
- * @param quiet whether nobody is to hear of it: it is not unread and rings no phone
+ * @param quoteSeq the quoted message
+ * @param threadSeq the root message of its thread; null if it is not in a thread
+ * @param inRoom whether a thread reply is also shown in the room
+ * @param quiet whether it is silent: it is not counted as unread and triggers no notification
  */
 public record Placement(
     @Nullable Long quoteSeq, @Nullable Long threadSeq, boolean inRoom, boolean quiet) {
 
-  /** Of a message that stands in the room and answers nothing. */
+  /** The placement of a top-level message that is not a reply. */
   public static final Placement PLAIN = new Placement(null, null, false, false);
 
   public Placement {
@@ -24,19 +24,21 @@ public record Placement(
     return equals(PLAIN);
   }
 
-  /** Whether the room shows the message; otherwise only its thread does. */
+  /**
+   * Returns true if the message is shown in the room, and false if it is shown only in its thread.
+   */
   public boolean isShown() {
     return threadSeq == null || inRoom;
   }
 
-  /** Whether the message is unread until a member has read it. */
+  /** Returns true if the message counts as unread until a member reads it. */
   public boolean isCounted() {
     return isShown() && !quiet;
   }
 
   /**
-   * Whether what it answers is in a room with so many messages. Since no {@code seq} is missing,
-   * the newest one says it.
+   * Returns true if the referenced messages exist in a room with this newest sequence number. This
+   * suffices because {@code seq} has no gaps.
    */
   public boolean isWithin(long newestSeq) {
     return isWithin(quoteSeq, newestSeq) && isWithin(threadSeq, newestSeq);
@@ -46,7 +48,7 @@ public record Placement(
     return seq == null || (seq > 0 && seq <= newestSeq);
   }
 
-  /** What is left of it when the message is deleted. */
+  /** Returns the placement that remains after the message is deleted. */
   Placement deleted() {
     return isPlain() ? this : new Placement(null, threadSeq, inRoom, false);
   }

@@ -1,15 +1,17 @@
 package io.kodama.model;
 
-/** How a notification reaches a device; the wire form is the name in lower case. */
+/**
+ * The channel by which a notification reaches a device. The wire form is the name in lower case.
+ */
 public enum PushKind {
-  /** A browser, through the push service that it names (RFC 8030). */
+  /** Web Push, through the push service that the browser specifies (RFC 8030). */
   WEBPUSH,
-  /** Firebase Cloud Messaging: Android. */
+  /** Firebase Cloud Messaging, for Android. */
   FCM,
   /** Apple Push Notification service. */
   APNS,
-  /** A server of the operator's, which passes it on to whatever else there is. */
+  /** A server run by the operator, which forwards notifications to any other service. */
   WEBHOOK,
-  /** Only the server's log, for development. */
+  /** Writes notifications to the server log, for development. */
   LOG
 }

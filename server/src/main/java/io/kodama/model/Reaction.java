@@ -4,22 +4,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How some members answered a message.
+ * One reaction to a message, aggregated over its users.
  *
- * @param reaction an emoji or a word, as {@link ReactionText} writes it
- * @param userIds the last three, the last first
- * @param mine whether the reader is one of them; null where that is not said
+ * @param reaction an emoji or a word, normalized by {@link ReactionText}
+ * @param userIds the last three users, most recent first
+ * @param mine whether the reader has reacted; null if not specified
  */
 public record Reaction(String reaction, long count, List<UserId> userIds, @Nullable Boolean mine) {
 
-  /** How many users are named. */
+  /** The number of users listed. */
   public static final int NAMED = 3;
 
   public Reaction(String reaction, long count, List<UserId> userIds) {
     this(reaction, count, userIds, null);
   }
 
-  /** The same, as one reader sees it. */
+  /** Returns a copy personalized for one reader. */
   public Reaction withMine(boolean mine) {
     return new Reaction(reaction, count, userIds, mine);
   }

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What may stand in a reaction: one emoji or a word. People's keyboards write the same emoji with
- * and without a variation selector; here each has one form, the fully qualified one of Unicode's
- * emoji list, so that they count together.
+ * Validates and normalizes reactions, which are one emoji or a word. Keyboards produce the same
+ * emoji with and without a variation selector. Each is normalized to the fully qualified form in
+ * Unicode's emoji list, so that both count as one reaction.
  */
 public final class ReactionText {
 
-  /** Longest reaction, in Unicode code points. */
+  /** The maximum length of a reaction, in Unicode code points. */
   public static final int MAX_CODE_POINTS = 32;
 
   private static final int TEXT_STYLE = 0xFE0E;
@@ -21,12 +21,12 @@ public final class ReactionText {
   private static final int FIRST_TAG = 0xE0020;
   private static final int LAST_TAG = 0xE007F;
 
-  /** What people see as one, of however many code points it is made. */
+  /** One grapheme cluster. */
   private static final Pattern ONE_SIGN = Pattern.compile("\\X");
 
   private ReactionText() {}
 
-  /** The reaction in its one form; empty when it is none. */
+  /** Returns the normalized reaction, or empty if it is invalid. */
   public static Optional<String> of(String text) {
     if (MessageText.check(null, text) != MessageText.Check.OK) {
       return Optional.empty();
@@ -40,7 +40,7 @@ public final class ReactionText {
     return wellFormed ? Optional.of(reaction) : Optional.empty();
   }
 
-  /** A single emoji in its one form; empty when it is none. */
+  /** Returns the normalized emoji, or empty if the text is not a single emoji. */
   public static Optional<String> emoji(String text) {
     return of(text).filter(reaction -> isEmoji(reaction) && ONE_SIGN.matcher(reaction).matches());
   }
@@ -52,7 +52,7 @@ public final class ReactionText {
         || Character.isSpaceChar(codePoint);
   }
 
-  /** Whether it is made of emoji alone. Digits, which are parts of keycaps, are no emoji. */
+  /** Returns true if the text consists only of emoji. Digits count only as part of a keycap. */
   private static boolean isEmoji(String text) {
     int[] signs = text.codePoints().toArray();
     boolean any = false;
@@ -84,8 +84,8 @@ public final class ReactionText {
   }
 
   /**
-   * With the selector behind each emoji that is text by default, unless a skin tone follows, and
-   * nowhere else.
+   * Adds the variation selector after each emoji that defaults to text presentation, unless a skin
+   * tone follows, and removes all other selectors.
    */
   private static String qualified(String text) {
     int[] signs =

@@ -6,22 +6,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was answered in a thread, but for what was deleted; it stands with the message that begins
- * it.
+ * A summary of a thread's replies, excluding deleted ones. It belongs to the thread's root message.
  *
  * @param count at least one
- * @param lastSeq the newest answer
- * @param userIds the last {@link #NAMED} who answered, the last first
+ * @param lastSeq the newest reply
+ * @param userIds the last {@link #NAMED} users who replied, most recent first
  */
 public record Replies(long count, long lastSeq, Instant lastAt, List<UserId> userIds) {
 
-  /** How many people are named. */
+  /** The number of users listed. */
   public static final int NAMED = 3;
 
   /**
-   * The same once it was answered again.
+   * Returns the summary after another reply.
    *
-   * @param before null for the first answer
+   * @param before null for the first reply
    */
   public static Replies after(@Nullable Replies before, Message answer) {
     List<UserId> users =
@@ -35,7 +34,7 @@ public record Replies(long count, long lastSeq, Instant lastAt, List<UserId> use
         before == null ? 1 : before.count() + 1, answer.seq(), answer.timestamp(), users);
   }
 
-  /** The same without one answer; null when it was the only one. */
+  /** Returns the summary with one reply fewer, or null if none remains. */
   public @Nullable Replies less() {
     return count == 1 ? null : new Replies(count - 1, lastSeq, lastAt, userIds);
   }

@@ -5,13 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of a message after it was sent. Its text is in the message itself: who reads a
- * message reads its present state.
+ * The changes made to a message after it was sent. Edited text is in the message itself, which
+ * always has its current state.
  *
- * @param rev the room's {@code rev} that the last change gave it; 0 when there was none. Of two
- *     states of a message the one with the higher {@code rev} holds
- * @param reactions in the order of their first use
- * @param replies null for a message that begins no thread
+ * @param rev the room's {@code rev} at the last change, or 0 if there was none. Of two states of a
+ *     message, the one with the higher {@code rev} wins.
+ * @param reactions in order of first use
+ * @param replies null if the message is not a thread root
  */
 public record Revision(
     long rev,
@@ -20,7 +20,7 @@ public record Revision(
     List<Reaction> reactions,
     @Nullable Replies replies) {
 
-  /** Of a message that nobody changed. */
+  /** The revision of an unchanged message. */
   public static final Revision NONE = new Revision(0, null, null, List.of(), null);
 
   Revision withRev(long newRev) {
@@ -43,7 +43,7 @@ public record Revision(
     return new Revision(rev, editedAt, pinnedAt, reactions, newReplies);
   }
 
-  /** The thread that a deleted message began stays. */
+  /** The thread of a deleted root message is kept. */
   Revision deleted() {
     return new Revision(rev, null, null, List.of(), replies);
   }

@@ -1,13 +1,13 @@
 package io.kodama.model;
 
 /**
- * What a member may do in a room; the wire form is the name in lower case. Ordered from least to
- * most.
+ * A member's role in a room, ordered from least to most privileged. The wire form is the name in
+ * lower case.
  */
 public enum Role {
   MEMBER,
   /** May rename the room and add or remove members. */
   ADMIN,
-  /** May also delete the room and name admins; there is one. */
+  /** May also delete the room and appoint admins. A room has one owner. */
   OWNER
 }

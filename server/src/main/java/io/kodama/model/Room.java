@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
  * A room.
  *
  * @param name null for a direct room
- * @param lastSeq the {@code seq} of its newest message; 0 when it has none
- * @param lastRev the {@code rev} of the newest change of a message; 0 when there was none
- * @param archived whether it is only there to be read
+ * @param lastSeq the {@code seq} of its newest message, or 0 if it has none
+ * @param lastRev the {@code rev} of the newest message change, or 0 if there was none
+ * @param archived whether it is read-only
  */
 public record Room(
     RoomId roomId,
@@ -21,7 +21,7 @@ public record Room(
     Instant createdAt,
     boolean archived) {
 
-  /** One in which people write. */
+  /** Creates a room that is not archived. */
   public Room(
       RoomId roomId,
       RoomType type,

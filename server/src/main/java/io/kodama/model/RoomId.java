@@ -3,8 +3,7 @@ package io.kodama.model;
 import java.util.Optional;
 
 /**
- * The id of a room: a positive 64-bit number, ordered by time of creation, written as a decimal
- * string on every wire.
+ * A room id: a positive 64-bit number, ordered by creation time and serialized as a decimal string.
  *
  * @param value greater than zero
  */
@@ -16,7 +15,7 @@ public record RoomId(long value) implements Comparable<RoomId> {
     }
   }
 
-  /** The id that a text names, or nothing when no room can have such an id. */
+  /** Parses an id. Returns empty if the text is not a valid id. */
   public static Optional<RoomId> parse(String text) {
     return Ids.parse(text).map(RoomId::new);
   }
@@ -26,7 +25,7 @@ public record RoomId(long value) implements Comparable<RoomId> {
     return Long.compare(value, other.value);
   }
 
-  /** The decimal form that stands on the wire. */
+  /** Returns the decimal wire form. */
   @Override
   public String toString() {
     return Long.toString(value);

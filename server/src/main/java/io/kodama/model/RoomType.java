@@ -1,11 +1,11 @@
 package io.kodama.model;
 
-/** What kind of room; the wire form is the name in lower case. */
+/** The type of a room. The wire form is the name in lower case. */
 public enum RoomType {
-  /** Exactly two members, one room per pair, nobody joins or is added. */
+  /** Exactly two fixed members, with one room per pair. */
   DIRECT,
-  /** Members are added by its owner and admins. */
+  /** Private: the owner and admins add members. */
   GROUP,
-  /** Public: listed, and anyone may join. */
+  /** Public: listed, and any user may join. */
   CHANNEL
 }

@@ -3,8 +3,8 @@ package io.kodama.model;
 import java.util.Optional;
 
 /**
- * The id of a file that arrives in parts, while it does: a positive 64-bit number, written as a
- * decimal string on every wire. The file gets one of its own.
+ * The id of a resumable upload in progress: a positive 64-bit number, serialized as a decimal
+ * string. The finished file gets a separate id.
  *
  * @param value greater than zero
  */
@@ -16,12 +16,12 @@ public record UploadId(long value) {
     }
   }
 
-  /** The id that a text names, or nothing when no upload can have such an id. */
+  /** Parses an id. Returns empty if the text is not a valid id. */
   public static Optional<UploadId> parse(String text) {
     return Ids.parse(text).map(UploadId::new);
   }
 
-  /** The decimal form that stands on the wire. */
+  /** Returns the decimal wire form. */
   @Override
   public String toString() {
     return Long.toString(value);

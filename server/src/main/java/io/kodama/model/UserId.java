@@ -3,8 +3,7 @@ package io.kodama.model;
 import java.util.Optional;
 
 /**
- * The id of a user: a positive 64-bit number, ordered by time of creation, written as a decimal
- * string on every wire.
+ * A user id: a positive 64-bit number, ordered by creation time and serialized as a decimal string.
  *
  * @param value greater than zero
  */
@@ -16,7 +15,7 @@ public record UserId(long value) implements Comparable<UserId> {
     }
   }
 
-  /** The id that a text names, or nothing when no user can have such an id. */
+  /** Parses an id. Returns empty if the text is not a valid id. */
   public static Optional<UserId> parse(String text) {
     return Ids.parse(text).map(UserId::new);
   }
@@ -26,7 +25,7 @@ public record UserId(long value) implements Comparable<UserId> {
     return Long.compare(value, other.value);
   }
 
-  /** The decimal form that stands on the wire. */
+  /** Returns the decimal wire form. */
   @Override
   public String toString() {
     return Long.toString(value);

@@ -1,16 +1,16 @@
 package io.kodama.model;
 
 /**
- * Whether there is anything to be seen in a text: the one test for everything that people name or
- * say. Decided character by character by Unicode's properties. Joiners, variation selectors and
- * tags show nothing by themselves and change what stands beside them, so they are welcome in a text
- * that has something else. Any thread.
+ * Checks whether a text has visible content. Used for all user-supplied names and messages. The
+ * check is per character, by Unicode properties. Joiners, variation selectors and tags are
+ * invisible alone but modify their neighbours, so they are allowed in text that has other content.
+ * Thread-safe.
  */
 public final class VisibleText {
 
   /**
-   * Default_Ignorable_Code_Point (DerivedCoreProperties.txt), of which Java knows nothing: pairs of
-   * first and last. Hangul fillers are in it.
+   * The Default_Ignorable_Code_Point ranges (DerivedCoreProperties.txt), which Java does not
+   * provide, as pairs of first and last code point. They include the Hangul fillers.
    */
   private static final int[] IGNORABLE = {
     0x00AD, 0x00AD, 0x034F, 0x034F, 0x061C, 0x061C, 0x115F, 0x1160, 0x17B4, 0x17B5, 0x180B, 0x180F,
@@ -19,21 +19,22 @@ public final class VisibleText {
   };
 
   /**
-   * Symbols by their properties, drawn as nothing: Braille without a dot, a note without a head.
+   * Characters that are classified as symbols but render as nothing: the blank Braille pattern and
+   * the null notehead.
    */
   private static final String EMPTY_SYMBOLS = "\u2800\uD834\uDD59";
 
   private VisibleText() {}
 
-  /** Whether nothing is to be seen; true for an empty text. */
+  /** Returns true if the text is empty or has no visible character. */
   public static boolean isBlank(String text) {
     return text.codePoints().noneMatch(VisibleText::isVisible);
   }
 
   /**
-   * A name as it is kept: without white space around it, and without the marks that turn the
-   * direction of writing until another mark ends it. Such a mark left open would turn round what
-   * stands after the name, wherever it is shown. Marks that concern only their neighbours stay.
+   * Normalizes a name for storage. Removes surrounding white space and the bidi controls that last
+   * until terminated, because an unterminated one would reverse the text after the name wherever it
+   * is shown. Bidi marks that affect only their neighbours are kept.
    */
   public static String name(String text) {
     StringBuilder name = new StringBuilder(text.length());
@@ -68,12 +69,12 @@ public final class VisibleText {
     return false;
   }
 
-  /** White_Space: Java's two notions of it together. */
+  /** The White_Space property, as the union of Java's two definitions. */
   static boolean isSpace(int c) {
     return Character.isWhitespace(c) || Character.isSpaceChar(c);
   }
 
-  /** Embeddings, overrides and isolates, and what ends them (UAX 9, 2). */
+  /** Returns true for bidi embeddings, overrides, isolates and their terminators (UAX 9, 2). */
   private static boolean turnsWhatFollows(int c) {
     return switch (Character.getDirectionality(c)) {
       case Character.DIRECTIONALITY_LEFT_TO_RIGHT_EMBEDDING,

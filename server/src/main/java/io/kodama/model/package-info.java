@@ -1,6 +1,6 @@
 /**
- * The values that every step speaks of: ids, rooms, drafts, messages. Immutable, without behaviour
- * that needs anything else; nothing here depends on another package of the server.
+ * The core value types: ids, rooms, drafts and messages. They are immutable and depend on no other
+ * package of the server.
  */
 @NullMarked
 package io.kodama.model;

@@ -13,9 +13,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Two people who chat while something goes on: each message has to reach the other, in order, once,
- * and soon. Every now and then both come anew, which has to work too, and keeps what their
- * connections remember from growing.
+ * Two users who chat in the background of a test. Every message must reach the other user promptly,
+ * in order and exactly once. Both reconnect periodically, which tests reconnecting and bounds the
+ * state that their connections accumulate.
  */
 final class Bystanders implements AutoCloseable {
 
@@ -43,7 +43,7 @@ final class Bystanders implements AutoCloseable {
     this.talking = CompletableFuture.runAsync(this::talk, Thread::startVirtualThread);
   }
 
-  /** Begins. */
+  /** Starts the conversation. */
   static Bystanders chat(Server server, List<String> tokens, String room) {
     return new Bystanders(URI.create("http://127.0.0.1:" + server.port()), tokens, room);
   }
@@ -84,20 +84,20 @@ final class Bystanders implements AutoCloseable {
     messages = seq;
   }
 
-  /** Fails when anything has not been as it should be. */
+  /** Throws if the conversation has failed. */
   void check() {
     if (talking.isDone()) {
       talking.join();
     }
   }
 
-  /** What they noticed. */
+  /** Returns the message count and the highest latency as text. */
   String tell() {
     return "%d messages of bystanders, the slowest after %d ms"
         .formatted(messages, Duration.ofNanos(longestNanos).toMillis());
   }
 
-  /** Ends; fails when anything was not as it should be. */
+  /** Stops the conversation, and throws if it has failed. */
   @Override
   public void close() {
     enough = true;

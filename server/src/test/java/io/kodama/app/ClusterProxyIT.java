@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
-/** Nginx as it stands before every cluster, with {@code deploy/nginx/nginx.conf} and TLS. */
+/** Tests nginx as the reverse proxy of a cluster, with {@code deploy/nginx/nginx.conf} and TLS. */
 @Tag("system")
 @Requires(Program.NGINX)
 class ClusterProxyIT extends ProxyContractTest {

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A gateway, an API server and a worker that share nothing but the services of a cluster. */
+/** Tests a gateway, an API server and a worker that share only the cluster's backing services. */
 @Tag("system")
 @Requires({Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
 class ClusterServersIT {
@@ -66,7 +66,7 @@ class ClusterServersIT {
     worker = server("worker");
     api = server("api");
     gateway = server("gateway");
-    // The first to register is the administrator.
+    // The first user to register becomes the administrator.
     KodamaApi.at(URI.create(api.url())).register("aiko", PASSWORD, null);
   }
 
@@ -118,7 +118,7 @@ class ClusterServersIT {
     }
   }
 
-  /** Nobody tells the gateway: it has to find out by itself. */
+  /** The gateway is not notified and must detect the deactivation itself. */
   @Test
   void shouldShutOutWhoIsDeactivatedAtAnotherProcess() throws Exception {
     KodamaApi open = KodamaApi.at(URI.create(api.url()));

@@ -33,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /**
- * The log of a real conversation, at the finest level, tells neither what was said nor a secret.
+ * Checks that the log of a real conversation contains no message content or secrets, even at trace
+ * level.
  */
 @Tag("system")
 class DiscretionIT {
@@ -45,7 +46,7 @@ class DiscretionIT {
 
   @TempDir private Path folder;
 
-  /** Everything that is logged, as it would be written. */
+  /** Collects every log event as formatted text. */
   private static final class Lines extends AppenderBase<ILoggingEvent> {
 
     private final Queue<String> all = new ConcurrentLinkedQueue<>();
@@ -70,7 +71,7 @@ class DiscretionIT {
     lines.start();
     root.addAppender(lines);
     ours.addAppender(lines);
-    ours.setAdditive(false); // the test's own output stays readable
+    ours.setAdditive(false); // Keeps the test's own output readable.
     List<String> secrets;
     try {
       secrets = converse();
@@ -87,7 +88,7 @@ class DiscretionIT {
     }
   }
 
-  /** Says, asks and breaks this and that; returns what nobody else may read. */
+  /** Sends valid and invalid requests, and returns the values that must not appear in the log. */
   private List<String> converse() throws Exception {
     Map<String, String> settings = Map.of("api-key", API_KEY, "auth.access-ttl", "1h");
     TestServers.installation(folder);
@@ -115,7 +116,7 @@ class DiscretionIT {
       Session second = open.refresh(open.refresh(first.refreshToken()).refreshToken());
       assertThatThrownBy(() -> open.refresh(first.refreshToken()))
           .isInstanceOf(ProblemException.class);
-      // Using it twice was worth a line.
+      // Reusing the refresh token writes a log line.
       await().until(() -> !isSignedIn(open.as(second.accessToken())));
       return List.of(
           SAID,

@@ -59,7 +59,7 @@ class DiskWatchTest {
     assertThat(readiness.failing()).isEmpty();
   }
 
-  /** What is said when so much is free, one after the other. */
+  /** Sets the free space to each value in turn and returns the resulting log lines. */
   private List<String> after(long... megabytes) {
     log.list.clear();
     for (long free : megabytes) {

@@ -20,13 +20,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The server as people run it: a process, with signals, exit status and what it prints. */
+/** Tests the server as an operating system process: signals, exit status and console output. */
 @Tag("system")
 class EmbeddedProcessIT {
 
   private static final String PASSWORD = "correct horse battery";
 
-  /** Far more than it takes, for a machine that does much else. */
+  /** Generous, to allow for a heavily loaded machine. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @TempDir private Path folder;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first minute of a server that nobody has used. */
+/** Tests the initial setup of a new server. */
 @Tag("system")
 class FirstStartIT {
 

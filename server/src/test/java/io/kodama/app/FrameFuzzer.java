@@ -18,9 +18,9 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Sends frames, most with something wrong in their JSON, and sees every now and then that the
- * connection answers. What has to end a connection is the last thing sent over it, and the close
- * code has to fit: so the server reads every frame that is counted. Blocks.
+ * Sends WebSocket frames, most with malformed JSON, and periodically checks that the connection
+ * still responds. A frame that must close the connection is always the last one sent on it, and the
+ * close code must match. This ensures that the server reads every counted frame. Blocks.
  */
 final class FrameFuzzer {
 
@@ -31,7 +31,10 @@ final class FrameFuzzer {
   private static final int NORMAL = 1000;
   private static final int NOT_AUTHENTICATED = 4401;
 
-  /** No bytes may lead to an internal error (1011), nor to a connection lost without a word. */
+  /**
+   * The acceptable close codes. No input may cause an internal error (1011) or a disconnect without
+   * a close frame.
+   */
   private static final Set<Integer> THEIR_FAULT =
       Set.of(NORMAL, 1002, 1003, 1007, 1009, NOT_AUTHENTICATED);
 
@@ -82,7 +85,7 @@ final class FrameFuzzer {
       byte[] text = text();
       Set<Integer> codes = codes(text);
       while (!codes.isEmpty() && random.nextInt(10) > 0) {
-        // Most are to meet a connection that is open.
+        // Most frames should reach an open connection.
         text = text();
         codes = codes(text);
       }
@@ -110,7 +113,7 @@ final class FrameFuzzer {
     target.count("frame");
   }
 
-  /** What may be no WebSocket frame: the server may wait for the rest of it. */
+  /** Sends a possibly invalid WebSocket frame. The server may wait for the rest of it. */
   private void sendBroken(RawConnection connection, byte[] text) throws IOException {
     byte[] payload = Mutations.bytes(random, text);
     awaitPong(connection);
@@ -128,7 +131,7 @@ final class FrameFuzzer {
     try {
       connection.sendFrame(RawFrame.close(NORMAL, ""));
     } catch (IOException e) {
-      // The server was faster, and has said why.
+      // The server closed first and has sent its close code.
     }
     int code = connection.awaitClose(PATIENCE);
     target.count("close " + code);
@@ -137,7 +140,9 @@ final class FrameFuzzer {
     }
   }
 
-  /** With what an open connection may be closed for this frame; with none for most. */
+  /**
+   * Returns the close codes that this frame may cause on an open connection. Empty for most frames.
+   */
   private Set<Integer> codes(byte[] text) {
     if (text.length > LONGEST) {
       return Set.of(1009);
@@ -152,7 +157,7 @@ final class FrameFuzzer {
         read.contains("\"hello\"")
             && !(read.contains('"' + target.caller().token() + '"')
                 && read.contains('"' + device + '"'));
-    // It may also be malformed, which is answered with an error.
+    // The frame may also be malformed, which causes an error response instead.
     return ofSomebodyElse ? Set.of(NORMAL, NOT_AUTHENTICATED) : Set.of();
   }
 

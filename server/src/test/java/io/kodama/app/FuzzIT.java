@@ -26,12 +26,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A whole server under requests and frames that are wrong in every way: no answer is the server's
- * fault, no connection stands still, memory does not grow, and two people who chat meanwhile notice
- * nothing.
+ * Fuzzes a real server with malformed requests and frames. No response may be a server error, no
+ * connection may hang, memory must not grow, and a conversation between two other users must be
+ * unaffected.
  *
- * <p>By default a few thousand inputs; a million with {@code -Dlong}, or as many as {@code
- * -Dkodama.fuzz.inputs} says. The same in every run, but for what depends on time.
+ * <p>Runs a few thousand inputs by default, a million with {@code -Dlong}, or the number in {@code
+ * -Dkodama.fuzz.inputs}. Runs are deterministic except for timing.
  */
 @Tag("system")
 class FuzzIT {
@@ -60,7 +60,7 @@ class FuzzIT {
   void shouldStandWhateverComes() throws Exception {
     TestServers.installation(folder);
     try (Server server = Server.start(TestServers.config(folder, settings()));
-        // Not virtual: those are left to the server, which shares this JVM.
+        // Platform threads: the server shares this JVM and needs the virtual thread scheduler.
         ExecutorService threads = Executors.newCachedThreadPool()) {
       KodamaApi api = TestServers.api(server).as(KEY);
       List<String> users =
@@ -84,8 +84,8 @@ class FuzzIT {
       FuzzTarget.Caller eve = new FuzzTarget.Caller(users.get(2), tokens.get(2), KEY);
       FuzzTarget.Caller finn = new FuzzTarget.Caller(users.get(3), tokens.get(3), KEY);
       String open = room(api, List.of(eve.userId(), finn.userId()));
-      // Two, so that who connects all the time is not in every room that requests have made.
-      // And requests are about a third, whom they may deactivate.
+      // Two users, so that the one who reconnects constantly is not a member of every room that the
+      // requests create. The requests target a third user, whom they may deactivate.
       FuzzTarget calls = new FuzzTarget(server, eve, users.get(4), open, quiet);
       FuzzTarget live = new FuzzTarget(server, finn, eve.userId(), open, quiet);
 
@@ -114,7 +114,7 @@ class FuzzIT {
         .getFirst();
   }
 
-  /** One request for every three frames, which cost less. */
+  /** Sends one request for every three frames, because frames are cheaper. */
   private static void fuzz(
       ExecutorService threads,
       FuzzTarget calls,
@@ -141,7 +141,7 @@ class FuzzIT {
         bystanders.check();
       }
     } finally {
-      // After the first failure the others need not go on to the end.
+      // Stops the other fuzzers after the first failure.
       requests.set(0);
       frames.set(0);
     }

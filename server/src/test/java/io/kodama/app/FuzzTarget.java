@@ -11,21 +11,21 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What fuzzers know: the server, who they are, and the examples of its descriptions, in which ids
- * are replaced by some that exist. Thread-safe.
+ * State shared by the fuzzers: the server, the caller's credentials, and the examples from the API
+ * specifications with their IDs replaced by existing ones. Thread-safe.
  */
 final class FuzzTarget {
 
   /**
-   * A call that is described.
+   * A documented operation.
    *
-   * @param body of its first example; empty when it takes none
+   * @param body the body of its first example, or empty if the operation has no body
    */
   record Example(String method, String path, String body) {}
 
   private static final List<String> METHODS = List.of("get", "put", "post", "patch", "delete");
 
-  /** Who the fuzzers are: a user with a token, and for administration an API key. */
+  /** The fuzzers' credentials: a user's token, and an API key for admin routes. */
   record Caller(String userId, String token, String apiKey) {}
 
   private final URI server;
@@ -38,8 +38,8 @@ final class FuzzTarget {
   private final Map<String, Long> answers = new ConcurrentHashMap<>();
 
   /**
-   * @param openRoom one that the caller is in
-   * @param closedRoom one that neither is in
+   * @param openRoom a room that the caller is a member of
+   * @param closedRoom a room that neither user is a member of
    */
   FuzzTarget(Server server, Caller caller, String stranger, String openRoom, String closedRoom) {
     this.server = URI.create("http://127.0.0.1:" + server.port());
@@ -57,7 +57,7 @@ final class FuzzTarget {
     return caller;
   }
 
-  /** Counts an answer, by its status or code. */
+  /** Counts a response by its status or close code. */
   void count(String answer) {
     answers.merge(answer, 1L, Long::sum);
   }
@@ -66,7 +66,7 @@ final class FuzzTarget {
     return new TreeMap<>(answers).toString();
   }
 
-  /** With ids that exist, and a token that is good. */
+  /** Replaces the example's placeholders with existing IDs and a valid token. */
   String real(String example, String room) {
     return example
         .replace("{room_id}", room)

@@ -19,7 +19,7 @@ final class HangUpSignal {
   private static final int SIGHUP = 1;
   private static final long SIG_IGN = 1;
 
-  /** More than {@code struct sigaction} needs. Its first field is the handler. */
+  /** Larger than {@code struct sigaction}, whose first field is the handler. */
   private static final int STRUCT_LONGS = 32;
 
   private HangUpSignal() {}

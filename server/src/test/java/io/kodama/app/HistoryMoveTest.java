@@ -22,7 +22,10 @@ class HistoryMoveTest {
 
   private final List<String> told = new ArrayList<>();
 
-  /** Two steps a round, of which the first finds so many messages. */
+  /**
+   * Takes two steps per round. The first step of each round finds the next of the given message
+   * counts.
+   */
   private static final class Moves implements RemoteMoves {
 
     private final Deque<Integer> rounds = new ArrayDeque<>();

@@ -52,7 +52,7 @@ class LateRefusalsTest {
         new RoomId(1), new UserId(2), UUID.randomUUID(), "text", "hello", Instant.EPOCH, origin);
   }
 
-  /** Keeps what was directed where. */
+  /** Records each directive and its target gateway. */
   private static final class Directives implements Delivery {
 
     private final List<String> sent = new ArrayList<>();

@@ -32,8 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * What a proxy must leave as it is: people are told apart by their addresses, whatever they claim,
- * and the server's own page is its own. Every test comes from addresses that no other uses.
+ * Contract for reverse proxies: the server sees each client's real address despite forged headers,
+ * and recognizes the origin of its own web app. Each test uses its own source addresses.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class ProxyContractTest {
@@ -43,14 +43,14 @@ abstract class ProxyContractTest {
   private static final int AT_ONCE = 4;
   private static final Duration SOON = Duration.ofSeconds(60);
 
-  /** What somebody sends to be taken for somebody else. */
+  /** Headers that a client sends to spoof its address. */
   private static final List<String> FORGED =
       List.of(
           "X-Forwarded-For", "198.51.100.7",
           "X-Real-IP", "198.51.100.7",
           "Forwarded", "for=198.51.100.7");
 
-  /** Both ways to reach the proxy, with a part of the addresses that people come from. */
+  /** The two schemes of the proxy, each with its own range of client addresses. */
   enum Scheme {
     HTTP(1),
     HTTPS(2);
@@ -67,11 +67,11 @@ abstract class ProxyContractTest {
   private Proxy proxy;
 
   /**
-   * A proxy that runs.
+   * A running proxy.
    *
-   * @param process closing it stops it
-   * @param http where it answers, as {@code http://localhost:port}
-   * @param https the same with TLS
+   * @param process stops the proxy when closed
+   * @param http the base URL, as {@code http://localhost:port}
+   * @param https the base URL with TLS
    */
   record Proxy(AutoCloseable process, URI http, URI https) {
 
@@ -83,7 +83,7 @@ abstract class ProxyContractTest {
   /**
    * Starts the proxy.
    *
-   * @param port where the server is, on loopback
+   * @param port the server's port on the loopback address
    */
   abstract Proxy start(Path emptyFolder, int port, LocalhostCertificate certificate)
       throws Exception;
@@ -179,7 +179,7 @@ abstract class ProxyContractTest {
         .satisfies(refusal -> assertThat(status(refusal)).isEqualTo(403));
   }
 
-  /** Opens a socket and ends it. */
+  /** Opens a WebSocket and aborts it. */
   private void connect(String from, Scheme scheme, String origin) throws Exception {
     try (HttpClient client = client(from)) {
       WebSocket socket = open(client, scheme, origin).join();

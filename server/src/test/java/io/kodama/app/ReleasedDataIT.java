@@ -45,7 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
-/** Today's server on what the servers of earlier releases left. */
+/** Runs the current server on data recorded from earlier releases. */
 @Tag("system")
 class ReleasedDataIT {
 
@@ -65,15 +65,15 @@ class ReleasedDataIT {
           "import_runs",
           "updated_at = now()");
 
-  /** Whose people use everything; the programs are run beside them. */
+  /** The recorded data set that uses every feature. The released client programs run against it. */
   private static final String TEAM = "team";
 
   @TempDir private Path folder;
 
   /**
-   * What one server left.
+   * The data recorded from one server.
    *
-   * @param folder of the archive
+   * @param folder the directory of the archive
    */
   record Left(Release release, Path folder) {
 
@@ -132,8 +132,8 @@ class ReleasedDataIT {
   }
 
   /**
-   * The data folder as the release left it: where files lie is written down here once more, so that
-   * a server that looks for them elsewhere does not find them.
+   * Recreates the data directory as the release wrote it. The file layout is deliberately repeated
+   * here, so that a server that changes the layout fails the test.
    */
   private void layOut(Left left, Archive archive, Counterparts counterparts) throws Exception {
     TestServers.installation(folder);
@@ -171,8 +171,8 @@ class ReleasedDataIT {
   }
 
   /**
-   * Servers of the version before run on beside new ones while a cluster is upgraded, so they must
-   * find each row as they wrote it.
+   * During a rolling upgrade, servers of the previous version run alongside new ones, so every row
+   * must stay as they wrote it.
    */
   @Test
   @Requires(Program.POSTGRESQL)

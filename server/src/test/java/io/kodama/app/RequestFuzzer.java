@@ -20,22 +20,25 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests, most with something wrong in path, query, headers or body, over one connection;
- * some are broken as HTTP too and have a connection of their own. Blocks.
+ * Sends requests over one connection, most with a malformed path, query, header or body. Requests
+ * that are also invalid HTTP use a separate connection. Blocks.
  */
 final class RequestFuzzer {
 
   private static final int PATIENCE_MILLIS = 60_000;
   private static final int ROOM_FOR = 50;
 
-  /** What is no HTTP, or too long, is the last of its connection. */
+  /**
+   * Matches responses after which the server closes the connection, such as to invalid HTTP or an
+   * oversized request.
+   */
   private static final Pattern CLOSES =
       Pattern.compile("^HTTP/1.[01] (400|408|413|414|431)|\r\nconnection: close", CASE_INSENSITIVE);
 
-  /** The protocol is the request's, also when there is none of that name. */
+  /** The response echoes the request's protocol, even an unknown one. */
   private static final Pattern STATUS = Pattern.compile("^\\S+/\\S+ (\\d{3})");
 
-  /** At the end of a request's first line. */
+  /** Matches a known protocol at the end of the request line. */
   private static final Pattern KNOWN_PROTOCOL = Pattern.compile("\\A[^\\n]* HTTP/1[.][01]\\r?\\n");
 
   private static final Pattern LENGTH =
@@ -82,7 +85,10 @@ final class RequestFuzzer {
     return socket;
   }
 
-  /** What was found and lost before does not matter to the rest. */
+  /**
+   * Creates a new room, so that later requests do not depend on what earlier ones did to the
+   * previous room.
+   */
   private String newRoom(Socket socket, InputStream in) throws IOException {
     byte[] body = "{\"room_type\":\"group\"}".getBytes(UTF_8);
     String answer =
@@ -92,7 +98,7 @@ final class RequestFuzzer {
 
   private byte[] request() {
     FuzzTarget.Example example = examples.get(random.nextInt(examples.size()));
-    // Administrators may archive or delete any room, also the one where nothing is to be noticed.
+    // Administrators can archive or delete any room, including the one that must stay undisturbed.
     boolean ofAdministrators = example.path().contains("/admin/");
     String in = random.nextInt(8) == 0 && !ofAdministrators ? target.closedRoom() : room;
     String path = target.real(example.path(), in);
@@ -137,7 +143,7 @@ final class RequestFuzzer {
     return out.toByteArray();
   }
 
-  /** The body of the answer; null when the server closes the connection after it. */
+  /** Returns the response body, or null if the server closes the connection after the response. */
   private @Nullable String exchange(Socket socket, InputStream in, byte[] request)
       throws IOException {
     try {
@@ -151,7 +157,10 @@ final class RequestFuzzer {
     }
   }
 
-  /** A request that may be none: the server may say what it likes, but has to come to an end. */
+  /**
+   * Sends a possibly invalid request on a separate connection. The server may choose the response
+   * but must not hang.
+   */
   private void exchangeAlone(byte[] request) throws IOException {
     try (Socket socket = connect()) {
       try {
@@ -170,8 +179,8 @@ final class RequestFuzzer {
   }
 
   /**
-   * No answer may be the server's fault. It is also when only the database finds something wrong:
-   * either the server has to check that, or two requests were in each other's way.
+   * Fails on a server error, and on an error that only the database detected. The latter means that
+   * the server lacks a validation or that two requests conflicted.
    */
   private void check(String answer, byte[] request) {
     Matcher line = STATUS.matcher(answer);
@@ -205,7 +214,7 @@ final class RequestFuzzer {
     return head.toString();
   }
 
-  /** Each has its length before it; the last has none. */
+  /** Reads a chunked body. Each chunk is preceded by its length, and the last one is empty. */
   private static byte[] chunks(InputStream in) throws IOException {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     while (true) {

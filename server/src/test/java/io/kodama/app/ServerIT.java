@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A whole embedded server, started and stopped. */
+/** Tests starting and stopping an embedded server. */
 @Tag("system")
 class ServerIT {
 
@@ -126,7 +126,7 @@ class ServerIT {
         accepted.add(id.toString());
       }
     } catch (ProblemException | java.io.UncheckedIOException end) {
-      // refused, or the port is closed: both say that this one is not known to be kept
+      // Rejected, or the port is closed. In both cases the message is not known to be stored.
     }
   }
 
@@ -182,7 +182,7 @@ class ServerIT {
       assertThat(new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII))
           .isEqualTo("HTTP/1.1 200");
 
-      // A byte at each look: the connection is never idle.
+      // Write one byte per poll so that the connection is never idle.
       await()
           .pollInterval(Duration.ofMillis(100))
           .until(

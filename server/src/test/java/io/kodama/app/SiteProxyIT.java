@@ -24,14 +24,17 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Nginx before one process, with the site file that {@code docs/operations.md} has to copy. */
+/**
+ * Tests nginx in front of a single process, with the site configuration from {@code
+ * docs/operations.md}.
+ */
 @Tag("system")
 @Requires(Program.NGINX)
 class SiteProxyIT extends ProxyContractTest {
 
   private static final Pattern SITE = Pattern.compile("(?s)```nginx\\n(.*?)```");
 
-  /** The rest of a system's own configuration. */
+  /** The main nginx configuration, which includes the site file. */
   private static final String AROUND =
       """
       daemon off;

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Servers within the JVM of a test, on free ports, and data folders without anybody in them. */
+/** Starts in-process test servers on free ports and creates data directories without users. */
 public final class TestServers {
 
   private TestServers() {}
 
-  /** What the first start on an empty folder leaves, made once: that start takes longest. */
+  /**
+   * A data directory after its first start. Created once, because the first start is the slowest.
+   */
   private static final class Template {
 
     static final Path FOLDER = create();
@@ -42,7 +44,7 @@ public final class TestServers {
     }
   }
 
-  /** Makes an empty folder the data folder of a server that was started once. */
+  /** Initializes an empty directory as the data directory of a server that was started once. */
   public static Path installation(Path emptyFolder) throws IOException {
     try (Stream<Path> walk = Files.walk(Template.FOLDER)) {
       for (Path from : walk.skip(1).toList()) {
@@ -57,7 +59,10 @@ public final class TestServers {
     return emptyFolder;
   }
 
-  /** Never written to, and most of what there is. */
+  /**
+   * Returns whether the file is one of the program files, which are read-only and make up most of
+   * the directory.
+   */
   private static boolean isProgram(Path path) {
     return path.toString().contains("/programs-") && Files.isRegularFile(path, NOFOLLOW_LINKS);
   }
@@ -71,7 +76,7 @@ public final class TestServers {
     return new ConfigSources().flags(flags).load();
   }
 
-  /** On an empty folder it has been started once before. */
+  /** Starts a server. An empty directory is first initialized from the template. */
   public static Server start(Path dataFolder) throws StartFailure, IOException {
     if (!Files.exists(dataFolder.resolve("postgres"))) {
       installation(dataFolder);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** TLS at the server's own port, with certificates that were made for the test. */
+/** Tests TLS on the server's own port, with generated certificates. */
 @Tag("system")
 class TlsIT {
 
@@ -141,7 +141,7 @@ class TlsIT {
     return Map.of(
         "http.tls-certificate", folder.resolve("server.crt").toString(),
         "http.tls-key", folder.resolve("server.key").toString(),
-        "gateway.hello-timeout", "1m"); // longer than a renewal takes on a busy machine
+        "gateway.hello-timeout", "1m"); // Longer than a renewal takes on a busy machine.
   }
 
   private void install(LocalhostCertificate made) throws Exception {

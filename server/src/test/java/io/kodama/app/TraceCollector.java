@@ -12,11 +12,13 @@ import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Takes traces as an OpenTelemetry collector does, and keeps them. */
+/** A stub OpenTelemetry collector that records the traces it receives. */
 final class TraceCollector implements AutoCloseable {
 
   /**
-   * @param server which process told of it
+   * A recorded span.
+   *
+   * @param server the name of the process that reported the span
    */
   record Step(String trace, String id, String parent, String name, String server) {}
 

@@ -10,9 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
-/**
- * A cluster's Nginx behind another that holds the certificate, as {@code deploy/compose} has it.
- */
+/** Tests a cluster's nginx behind a TLS-terminating proxy, as in {@code deploy/compose}. */
 @Tag("system")
 @Requires(Program.NGINX)
 class TwoProxiesIT extends SiteProxyIT {

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Limits and metrics that depend on the real HTTP port and wiring. The tests share one server. */
+/**
+ * Tests limits and metrics that depend on the real HTTP port and wiring. The tests share one
+ * server.
+ */
 @SuppressWarnings("NullAway.Init")
 @Tag("system")
 class WholeServerLimitsIT {
@@ -104,7 +107,7 @@ class WholeServerLimitsIT {
   void shouldServeAnExportLinkToExactlyOneOfManyConcurrentRequests() throws Exception {
     for (int round = 0; round < 5; round++) {
       String url = calls.call("POST", "/admin/exports", admin, null).text("url");
-      http.send(request("HEAD", url), BodyHandlers.discarding()); // must not use up the link
+      http.send(request("HEAD", url), BodyHandlers.discarding()); // Must not consume the link.
 
       List<CompletableFuture<HttpResponse<Void>>> downloads =
           Stream.generate(() -> http.sendAsync(request("GET", url), BodyHandlers.discarding()))

@@ -1,4 +1,4 @@
-/** Tests of the program as a whole, in this JVM and as processes of its own. */
+/** Tests of the complete server, in this JVM and as separate processes. */
 @NullMarked
 package io.kodama.app;
 

@@ -26,8 +26,8 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
- * A description in {@code docs/}: its YAML as JSON, and its schemas (JSON Schema 2020-12, as
- * OpenAPI 3.1 and AsyncAPI 3.0 have them) to hold values against. Thread-safe.
+ * An API specification in {@code docs/}. Exposes its YAML as JSON and validates values against its
+ * schemas (JSON Schema 2020-12, as used by OpenAPI 3.1 and AsyncAPI 3.0). Thread-safe.
  */
 public final class Description {
 
@@ -47,7 +47,7 @@ public final class Description {
                 registry.nodeReader(new JsonReader()).schemas(Map.of(address, root.toString())));
   }
 
-  /** The library would read YAML by a parser that nothing else here needs. */
+  /** Reads JSON only, because the library's YAML support needs a parser that nothing else uses. */
   private static final class JsonReader implements NodeReader {
     @Override
     public JsonNode readTree(String content, InputFormat format) throws IOException {
@@ -60,24 +60,26 @@ public final class Description {
     }
   }
 
-  /** As the file says: what is not described may be there. For what clients send. */
+  /**
+   * Loads the specification as written, allowing undocumented fields. Use it for what clients send.
+   */
   public static Description open(String file) {
     String address = address(file);
     return new Description(absolute(read(file), address), address);
   }
 
-  /** Stricter than the file: what is not described is wrong. For what the server sends. */
+  /** Loads the specification and forbids undocumented fields. Use it for what the server sends. */
   public static Description closed(String file) {
     String address = address(file);
     return new Description(close(absolute(read(file), address)), address);
   }
 
-  /** A part, by JSON pointer; references to other parts are followed. */
+  /** Returns the node at a JSON pointer, following references. */
   public JsonNode at(String pointer) {
     return resolve(root.at(pointer));
   }
 
-  /** What a part is, or refers to. */
+  /** Returns the node, or its target if it is a reference. */
   public JsonNode resolve(JsonNode part) {
     if (!part.has("$ref") || part.size() > 1) {
       return part;
@@ -94,14 +96,16 @@ public final class Description {
     return target;
   }
 
-  /** What is wrong with a value under a schema of this description; empty when it fits. */
+  /**
+   * Validates a value against a schema of this specification. Returns the errors, or an empty list.
+   */
   public List<String> faults(JsonNode schema, JsonNode value) {
     return compiled.computeIfAbsent(schema, schemas::getSchema).validate(value).stream()
         .map(Error::toString)
         .toList();
   }
 
-  /** The names of all fields that a schema of this description names, nested ones too. */
+  /** Returns the names of all fields in a schema, including nested ones. */
   public Set<String> fields(JsonNode schema) {
     Set<String> names = new TreeSet<>();
     JsonNode resolved = schema.has("$ref") ? target(schema) : schema;
@@ -116,7 +120,7 @@ public final class Description {
     return names;
   }
 
-  /** Every reference in it. */
+  /** Returns every reference in the specification. */
   public Set<String> references() {
     Set<String> references = new TreeSet<>();
     root.findValuesAsText("$ref").forEach(references::add);
@@ -132,15 +136,15 @@ public final class Description {
     options.setAllowDuplicateKeys(false);
     try (Reader reader = Files.newBufferedReader(FOLDER.resolve(file))) {
       Object yaml = new Yaml(new SafeConstructor(options)).load(reader);
-      // Makers of clients trip over patterns of dates and ids, which we hold ourselves to all the
-      // same.
+      // Client generators fail on the patterns of dates and IDs, so the file uses x-pattern. The
+      // tests still enforce them.
       return JSON.readTree(JSON.writeValueAsString(yaml).replace("\"x-pattern\":", "\"pattern\":"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** References made absolute, so that a schema can be taken out of its place. */
+  /** Makes references absolute so that a schema can be compiled on its own. */
   private static JsonNode absolute(JsonNode node, String address) {
     if (node instanceof ObjectNode object && object.path("$ref").asText().startsWith("#")) {
       object.put("$ref", address + object.get("$ref").textValue());
@@ -149,7 +153,10 @@ public final class Description {
     return node;
   }
 
-  /** A schema beside a reference only narrows it, and cannot tell what is described. */
+  /**
+   * Forbids additional properties, except in a schema next to a reference, which only narrows its
+   * target and does not list all fields.
+   */
   private static JsonNode close(JsonNode node) {
     List<JsonNode> children = new ArrayList<>();
     node.forEach(children::add);

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** The examples in {@code docs/wire}, which the server and every client pass. */
+/** The examples in {@code docs/wire}, against which the server and every client are tested. */
 public final class WireExamples {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -18,7 +18,7 @@ public final class WireExamples {
 
   private WireExamples() {}
 
-  /** The cases of a file. */
+  /** Returns the cases in a file. */
   public static Stream<JsonNode> of(String file) {
     try {
       JsonNode cases = JSON.readTree(FOLDER.resolve(file).toFile());
@@ -28,7 +28,7 @@ public final class WireExamples {
     }
   }
 
-  /** The names of all fields in a value, nested ones too. */
+  /** Returns the names of all fields in a value, including nested ones. */
   public static Set<String> fields(JsonNode value) {
     Set<String> names = new TreeSet<>();
     value.fieldNames().forEachRemaining(names::add);

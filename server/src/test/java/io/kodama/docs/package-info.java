@@ -1,4 +1,7 @@
-/** Reads what the project says of its interfaces, to be held against what the server does. */
+/**
+ * Loads the API specifications and examples so that tests can compare them with the server's
+ * behavior.
+ */
 @NullMarked
 package io.kodama.docs;
 

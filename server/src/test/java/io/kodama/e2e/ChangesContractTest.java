@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever was away and comes back holds what a fresh read shows, whatever others did meanwhile. */
+/**
+ * Checks that a client that reconnects converges to the result of a fresh read, regardless of what
+ * changed while it was offline.
+ */
 @ExtendWith(Deployments.class)
 abstract class ChangesContractTest {
 
@@ -43,7 +46,7 @@ abstract class ChangesContractTest {
     this.deployment = deployment;
   }
 
-  /** An application that keeps each message as it is now. */
+  /** A listener that keeps the current state of each message. */
   private static final class Keeper implements KodamaListener {
 
     final Map<Long, Post> kept = new ConcurrentSkipListMap<>();
@@ -85,12 +88,12 @@ abstract class ChangesContractTest {
     Keeper keeper = new Keeper();
     try (KodamaClient client = connect(team.person(0), keeper)) {
       await().untilAsserted(() -> assertThat(keeper.kept).hasSize(MESSAGES));
-      change(team, room, dice, 30); // while it listens
+      change(team, room, dice, 30); // While connected.
       await().untilAsserted(() -> assertHeld(keeper, reader, room));
       client.change(Change.react(room, 1, "了解")).toCompletableFuture().join();
     }
 
-    change(team, room, dice, 60); // while it is away
+    change(team, room, dice, 60); // While disconnected.
     team.api(team.person(1)).send(NewPost.to(room, "new"));
 
     try (KodamaClient client = connect(team.person(0), keeper)) {
@@ -112,7 +115,7 @@ abstract class ChangesContractTest {
     return reader.read(room, PostRange.newest().limit(200)).posts();
   }
 
-  /** The other two edit, delete, pin and react. */
+  /** Has the other two users randomly edit, delete, pin and react. */
   private static void change(Team team, String room, Random dice, int times) {
     for (int i = 0; i < times; i++) {
       int who = 1 + dice.nextInt(2);

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A conversation goes on while parts of the cluster die: nothing acked is lost, nothing appears
- * twice, everybody sees one order. Four people, on both gateways.
+ * Kills cluster nodes during a conversation of four users on both gateways. No acked message may be
+ * lost or duplicated, and all users must see the same order.
  */
 @ExtendWith(Deployments.class)
 @Tag("system")

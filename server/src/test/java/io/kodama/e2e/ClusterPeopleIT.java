@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** People who come and go, on a cluster with several gateways. */
+/** Tests the user lifecycle on a cluster with several gateways. */
 @Tag("system")
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
 @Order(Deployments.SHARED_CLUSTER)
@@ -30,7 +30,7 @@ class ClusterPeopleIT extends PeopleContractTest {
     this.deployment = deployment;
   }
 
-  /** Each has an index of its own. */
+  /** Each API server has its own search index. */
   @Test
   void shouldFindMessagesWhicheverServerIsAsked() {
     String name = "p" + UUID.randomUUID().toString().substring(0, 12);

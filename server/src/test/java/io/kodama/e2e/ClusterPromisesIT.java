@@ -5,7 +5,7 @@ import io.kodama.testing.Requires;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 
-/** The promises of a cluster, with each connection on a gateway of its own as far as possible. */
+/** Tests the guarantees on a cluster, with the connections spread across gateways. */
 @Tag("system")
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
 @Order(Deployments.SHARED_CLUSTER)

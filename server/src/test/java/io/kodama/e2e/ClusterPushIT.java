@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nobody goes without a notification because a process died that was about to send it. */
+/** Checks that no push notification is lost when the process that was about to send it dies. */
 @Tag("system")
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
 @Order(Deployments.OWN_CLUSTER)
@@ -44,7 +44,7 @@ class ClusterPushIT {
 
   @TempDir private Path folder;
 
-  /** The newest message that each device was notified of, by its token. */
+  /** The newest message that each device was notified of, by device token. */
   private final Map<String, Long> notified = new ConcurrentHashMap<>();
 
   private final HttpClient http = HttpClient.newHttpClient();

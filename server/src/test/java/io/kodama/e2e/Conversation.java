@@ -23,20 +23,19 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 
 /**
- * People who talk in one room until they are told to stop, through whatever happens meanwhile.
- * Afterwards what they sent, what was acked, what each of them saw and what stands in the history
- * are held against the promises.
+ * Users who send messages in one room until stopped, regardless of faults. Afterwards, the sent,
+ * acked, received and stored messages are checked against the guarantees.
  */
 final class Conversation implements AutoCloseable {
 
   private static final Duration RECOVERY = Duration.ofSeconds(60);
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(4);
 
-  /** Shorter than people's, because a test waits for it. */
+  /** Shorter than the default, because the test waits for it. */
   private static final Backoff RECONNECT =
       new Backoff(Duration.ofMillis(100), Duration.ofMillis(500));
 
-  /** Who waits for so many acks is silent until some come. */
+  /** A user with this many pending acks stops sending until some arrive. */
   private static final int MAX_PENDING = 40;
 
   private final Team team;
@@ -44,7 +43,7 @@ final class Conversation implements AutoCloseable {
   private final List<Speaker> speakers = new ArrayList<>();
   private final AtomicBoolean talking = new AtomicBoolean(true);
 
-  /** Everybody of the team, each beginning at a gateway of their own. */
+  /** Includes every user of the team, spreading their initial connections across the gateways. */
   Conversation(Team team, List<URI> gateways) {
     this.team = team;
     this.room = team.group();
@@ -93,7 +92,10 @@ final class Conversation implements AutoCloseable {
     }
   }
 
-  /** Returns when everybody is online and heard so many messages. */
+  /**
+   * Starts sending, and returns when every user is online and has received the given number of
+   * messages.
+   */
   Conversation begin(int messages) {
     speakers.forEach(speaker -> speaker.client.online().toCompletableFuture().join());
     speakers.forEach(speaker -> speaker.thread.start());
@@ -101,7 +103,7 @@ final class Conversation implements AutoCloseable {
     return this;
   }
 
-  /** Returns when everybody has heard so many messages more. */
+  /** Returns when every user has received the given number of additional messages. */
   void goOn(int messages) {
     List<Integer> before = speakers.stream().map(speaker -> speaker.heard.size()).toList();
     for (int i = 0; i < speakers.size(); i++) {
@@ -113,7 +115,7 @@ final class Conversation implements AutoCloseable {
     }
   }
 
-  /** Stops talking, waits for the last acks and messages, and compares everything. */
+  /** Stops sending, waits for the last acks and messages, and verifies the guarantees. */
   void endAndVerify() throws InterruptedException {
     talking.set(false);
     int sent = 0;

@@ -10,12 +10,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A running Kodama, whatever it is made of. */
+/** A running Kodama installation, embedded or clustered. */
 interface Deployment extends AutoCloseable {
 
   String API_KEY = "kdm_end-to-end";
 
-  /** Generous limits, so that what is tested is not them. */
+  /** Generous rate limits, so that they do not interfere with the tests. */
   Map<String, String> SETTINGS =
       Map.of(
           "api-key", API_KEY,
@@ -24,29 +24,29 @@ interface Deployment extends AutoCloseable {
           "presence.grace", "500ms",
           "ingest.partitions", "8");
 
-  /** Where HTTP goes. */
+  /** Returns the base URL of the HTTP API. */
   URI api();
 
-  /** Where WebSockets can go; each is a process of its own, as far as there are several. */
+  /** Returns the WebSocket endpoints. If there are several, each is a separate process. */
   List<URI> gateways();
 
   @Override
   void close();
 
-  /** One process, started. */
+  /** Starts a single process. */
   static Embedded embedded(Path folder) {
     KodamaProcess process = KodamaProcess.embedded(folder, ServerProgram.underTest(), SETTINGS);
     process.start();
     return new Embedded(process);
   }
 
-  /** Two gateways, two workers, two API servers, what they need, and Prometheus, started. */
+  /** Starts two gateways, two workers, two API servers, their backing services and Prometheus. */
   static Cluster cluster(Path folder, int rabbitNodes) {
     Monitoring.plan(folder);
     return cluster(folder, rabbitNodes, Map.of());
   }
 
-  /** The same without Prometheus, and with further settings. */
+  /** Starts a cluster without Prometheus, with additional settings. */
   static Cluster cluster(Path folder, int rabbitNodes, Map<String, String> more) {
     Map<String, String> settings = new HashMap<>(SETTINGS);
     settings.putAll(more);
@@ -54,7 +54,7 @@ interface Deployment extends AutoCloseable {
         LocalCluster.temporary(folder, ServerProgram.underTest(), rabbitNodes, settings));
   }
 
-  /** One with a spare of everything that can be lost, started. */
+  /** Starts a cluster in which every component is redundant. */
   static Cluster highlyAvailable(Path folder) {
     return started(LocalCluster.highlyAvailable(folder, ServerProgram.underTest(), SETTINGS));
   }

@@ -14,16 +14,18 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives a test class the running Kodama that its constructor asks for. The classes of one run share
- * one of each kind, since a cluster takes longer to start than most tests take; it ends with the
- * run, or with the JVM.
+ * Injects the running deployment that a test class declares in its constructor. All classes of a
+ * run share one deployment of each kind, because a cluster takes longer to start than most tests
+ * take to run. It stops at the end of the run or when the JVM exits.
  */
 final class Deployments implements ParameterResolver {
 
-  /** The {@link Order} of classes that start a cluster of their own: after all lighter tests. */
+  /** The {@link Order} of classes that start their own cluster: after all lighter tests. */
   static final int OWN_CLUSTER = Order.DEFAULT + 1;
 
-  /** The {@link Order} of classes that share a cluster: last, as it runs until the JVM ends. */
+  /**
+   * The {@link Order} of classes that share a cluster: last, because it runs until the JVM exits.
+   */
   static final int SHARED_CLUSTER = Order.DEFAULT + 2;
 
   private static final Namespace HERE = Namespace.create(Deployments.class);
@@ -60,7 +62,7 @@ final class Deployments implements ParameterResolver {
   }
 
   /**
-   * @param atExit stops what a run that is broken off would leave behind
+   * @param atExit the shutdown hook that stops the deployment if the run is aborted
    */
   private record Running(Deployment deployment, Path folder, Thread atExit)
       implements AutoCloseable {

@@ -1,6 +1,6 @@
 package io.kodama.e2e;
 
-/** Messages that change, on one process with everything inside. */
+/** Tests message changes on an embedded server. */
 class EmbeddedChangesIT extends ChangesContractTest {
 
   EmbeddedChangesIT(Deployment.Embedded deployment) {

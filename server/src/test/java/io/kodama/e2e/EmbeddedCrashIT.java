@@ -3,7 +3,7 @@ package io.kodama.e2e;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A conversation on one process that is killed and started again, several times. */
+/** Kills and restarts an embedded server several times during a conversation. */
 @ExtendWith(Deployments.class)
 class EmbeddedCrashIT {
 

@@ -1,6 +1,6 @@
 package io.kodama.e2e;
 
-/** People who come and go, on one process with everything inside. */
+/** Tests the user lifecycle on an embedded server. */
 class EmbeddedPeopleIT extends PeopleContractTest {
 
   EmbeddedPeopleIT(Deployment.Embedded deployment) {

@@ -1,6 +1,6 @@
 package io.kodama.e2e;
 
-/** The promises of one process with everything inside. */
+/** Tests the guarantees on an embedded server. */
 class EmbeddedPromisesIT extends PromisesContractTest {
 
   EmbeddedPromisesIT(Deployment.Embedded deployment) {

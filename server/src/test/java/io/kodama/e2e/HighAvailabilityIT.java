@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * With a spare of everything, people go on chatting while a service is lost for good: what was
- * acked is kept, once, in one order.
+ * Tests failover in a fully redundant cluster. The conversation continues when a service node is
+ * lost, and acked messages are stored exactly once and in one order.
  */
 @Tag("system")
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})

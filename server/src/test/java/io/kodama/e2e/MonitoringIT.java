@@ -23,9 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * What alarms and dashboards are made of exists, as a real Prometheus beside the cluster sees it.
- */
+/** Checks with a real Prometheus that the metrics used by alerts and dashboards exist. */
 @ExtendWith(Deployments.class)
 @Tag("system")
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.PROMETHEUS, Program.RABBITMQ, Program.REDIS})
@@ -38,8 +36,8 @@ class MonitoringIT {
       Pattern.compile("\\b(?:kodama|jvm|process|rabbitmq|pg|redis|node|probe)_[a-z0-9_]+");
 
   /**
-   * What only a cluster with standbys has, one that the world reaches over TLS, and a server that
-   * keeps its data on a disk of its own.
+   * Metrics that this cluster lacks because they require standbys, a public TLS endpoint or a local
+   * data disk.
    */
   private static final Set<String> NOT_HERE =
       Set.of(

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** How people come and go, on a whole server; each test has people of its own. */
+/** Tests the user lifecycle on a real server. Each test creates its own users. */
 @ExtendWith(Deployments.class)
 abstract class PeopleContractTest {
 
@@ -50,7 +50,7 @@ abstract class PeopleContractTest {
 
   PeopleContractTest(Deployment deployment) {
     this.deployment = deployment;
-    // A key is not held to the limit of sign-ins from one address.
+    // Requests with an API key are exempt from the per-address sign-in limit.
     open = KodamaApi.at(deployment.api()).as(Deployment.API_KEY);
     admin = open.admin();
   }
@@ -59,7 +59,10 @@ abstract class PeopleContractTest {
     return "p" + UUID.randomUUID().toString().substring(0, 12);
   }
 
-  /** Whoever registers first is one, and could not be deactivated as the only one. */
+  /**
+   * Creates another administrator. The first user to register is one, and the only administrator
+   * cannot be deactivated.
+   */
   private void keepAnAdministrator() {
     User user = admin.createUsers(List.of(new NewUser(newName(), null))).getFirst();
     admin.changePerson(user.userId(), new PersonChange(null, null, true, null));
@@ -126,7 +129,7 @@ abstract class PeopleContractTest {
     connections.forEach(RawConnection::close);
   }
 
-  /** Each call may reach another server. */
+  /** Each request may reach a different server. */
   @Test
   void shouldLetInWhomTheSettingsSay() {
     keepAnAdministrator();
@@ -199,7 +202,10 @@ abstract class PeopleContractTest {
     awaitShutOut(ann, limit);
   }
 
-  /** Each server hears of it within a second, and each question may reach another. */
+  /**
+   * Each server learns of the revocation within a second, and each request may reach a different
+   * server.
+   */
   private void awaitShutOut(Session person, Duration limit) {
     await()
         .atMost(limit)

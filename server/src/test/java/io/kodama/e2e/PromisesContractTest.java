@@ -32,7 +32,10 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What the server promises, without crashes; each test has users and rooms of its own. */
+/**
+ * Tests the server's guarantees in the absence of crashes. Each test creates its own users and
+ * rooms.
+ */
 @ExtendWith(Deployments.class)
 abstract class PromisesContractTest {
 
@@ -49,7 +52,8 @@ abstract class PromisesContractTest {
     return gateways.get(index % gateways.size());
   }
 
-  // --- 1, 3, 5: acked is kept; one order for everyone; the sender's order in it
+  // --- 1, 3, 5: acked messages are durable; all users see one order; it preserves each sender's
+  // order
 
   @Test
   void shouldShowEverybodyEveryAckedMessageInOneGaplessOrder() throws Exception {
@@ -107,7 +111,7 @@ abstract class PromisesContractTest {
     return messages.stream().map(Message::seq).toList();
   }
 
-  // --- 2: once
+  // --- 2: exactly once
 
   @Test
   void shouldMakeOneMessageOfRepeatsOnEveryWay() throws Exception {
@@ -178,7 +182,7 @@ abstract class PromisesContractTest {
     }
   }
 
-  /** Reads page after page, never looking back. */
+  /** Reads consecutive pages without rereading earlier ones. */
   private static List<Message> follow(KodamaApi api, String room, int count, AtomicBoolean done) {
     List<Message> all = new ArrayList<>();
     while (all.size() < count && !done.get()) {
@@ -188,7 +192,7 @@ abstract class PromisesContractTest {
     return all;
   }
 
-  // --- history and live meet without a hole
+  // --- no gap between history and the live stream
 
   @Test
   void shouldMissNothingBetweenTheWelcomeAndTheLiveStream() throws Exception {
@@ -321,7 +325,7 @@ abstract class PromisesContractTest {
     }
   }
 
-  // --- ids
+  // --- IDs
 
   @Test
   void shouldGiveEveryMessageAnIdOfItsOwn() {

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Every gateway and worker of a cluster is stopped in order and started again, one after the other,
- * while people chat through Nginx with the client as it is: they see no error, and hardly a pause.
+ * Gracefully restarts each gateway and worker in turn while users chat through nginx with the
+ * unmodified client. The users must see no errors and only short delays.
  */
 @ExtendWith(Deployments.class)
 @Tag("system")
@@ -41,7 +41,10 @@ class RollingRestartIT {
   private static final int PAIRS = 10;
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** On a quiet machine it is under half a second; here four servers start on the cores of all. */
+  /**
+   * Under half a second on an idle machine. Here four servers start on the cores that the whole
+   * cluster shares.
+   */
   private static final Duration HARDLY_A_PAUSE = Duration.ofSeconds(2);
 
   private final Deployment.Cluster cluster;
@@ -54,7 +57,7 @@ class RollingRestartIT {
     this.cluster = cluster;
   }
 
-  /** One of a pair, who hears the other. */
+  /** Connects one user of a pair and records the latency of the other user's messages. */
   private KodamaClient client(Person person) {
     KodamaListener listener =
         new KodamaListener() {

@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** New users with tokens, and what they can do. */
+/** Newly created test users with tokens, and helpers that act as them. */
 final class Team {
 
-  /** One of them. */
+  /** A test user. */
   record Person(String userId, String token) {}
 
   private final KodamaApi server;
@@ -55,7 +55,7 @@ final class Team {
     return people.get(index);
   }
 
-  /** A group of all of them; the first owns it. */
+  /** Creates a group of all the users, owned by the first. */
   String group() {
     return group(people);
   }
@@ -70,14 +70,14 @@ final class Team {
     return server.as(person.token());
   }
 
-  /** Connected and welcomed. */
+  /** Connects and waits for the welcome frame. */
   RawConnection connect(Person person, URI gateway, String device) throws IOException {
     RawConnection connection = RawConnection.open(gateway);
     connection.hello(person.token(), device);
     return connection;
   }
 
-  /** All of a room's history, page by page. */
+  /** Reads the room's entire history, page by page. */
   List<Message> history(Person person, String room) {
     KodamaApi api = api(person);
     List<Message> all = new ArrayList<>();

@@ -1,7 +1,7 @@
 /**
- * The promises of the wire protocol, end to end, over real sockets against real processes: the same
- * suite for one process with everything inside and for a cluster behind Nginx; and what a cluster
- * must bear besides.
+ * End-to-end tests of the wire protocol's guarantees, over real sockets against real processes. The
+ * same suite runs against an embedded server and a cluster behind nginx. Additional tests cover the
+ * fault tolerance of a cluster.
  */
 @NullMarked
 package io.kodama.e2e;

@@ -44,7 +44,7 @@ class FoldingTest {
     assertThat(Folding.of(one)).isNotEqualTo(Folding.of(other));
   }
 
-  /** Any text folds to one form, however it is composed and whatever its case. */
+  /** Any text folds to one form, regardless of its normalization form and case. */
   @Test
   void shouldHaveOneFormForEveryTextHoweverWritten() {
     Random random = new Random(16);
@@ -59,7 +59,7 @@ class FoldingTest {
     }
   }
 
-  /** Letters of the scripts that people write names in. */
+  /** Returns random text from scripts that are common in names. */
   private static String text(Random random) {
     int[] starts = {
       0x20, 0xC0, 0x100, 0x391, 0x410, 0x5D0, 0x3041, 0x30A1, 0x4E00, 0xAC00, 0xFF21, 0xFF66

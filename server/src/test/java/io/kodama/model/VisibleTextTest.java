@@ -51,7 +51,7 @@ class VisibleTextTest {
     assertThat(VisibleText.name(text)).isEqualTo(text);
   }
 
-  /** A Java that knows newer characters fails here if some of them show nothing. */
+  /** Fails on a newer JDK if it adds invisible format characters. */
   @Test
   void shouldAgreeWithWhatJavaKnowsOfFormatCharacters() {
     IntStream seen =
@@ -59,7 +59,7 @@ class VisibleTextTest {
             .filter(c -> Character.getType(c) == Character.FORMAT)
             .filter(c -> !VisibleText.isBlank(Character.toString(c)));
 
-    // Signs that stand before or around numbers, and marks of annotations and hieroglyphs.
+    // Signs that precede or enclose numbers, and the controls for annotations and hieroglyphs.
     assertThat(seen.boxed())
         .isNotEmpty()
         .allMatch(

@@ -27,7 +27,10 @@ record AccountScene(Scene scene, Counterparts counterparts) {
     settings();
   }
 
-  /** Registers a user who is not among the archive's people, since a password alone fails. */
+  /**
+   * Registers a user who is not listed in the archive's users, because a password alone cannot sign
+   * this user in.
+   */
   private Answer register(String username, Map<String, String> more) {
     Map<String, String> body = new HashMap<>(more);
     body.putAll(Map.of("username", username, "password", PASSWORD));

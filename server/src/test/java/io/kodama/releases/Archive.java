@@ -15,13 +15,14 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * What people knew of a server of a release when it was stopped: how they came in, and what they
- * saw. Beside it lie the database, as {@link DatabaseText}, and the keys that it signed with.
+ * The client-side state of a released server when it was stopped: the users' credentials and the
+ * responses they received. It is stored next to the database, as {@link DatabaseText}, and the
+ * server's signing keys.
  *
- * @param apiKey of an application's backend
- * @param revokedApiKey good no longer
- * @param kept credentials and ids by name, for {@link CredentialVisit}; release 1 has none
- * @param answers what was answered to whom
+ * @param apiKey the API key of an application backend
+ * @param revokedApiKey a revoked API key
+ * @param kept credentials and IDs by name, for {@link CredentialVisit}; release 1 has none
+ * @param answers the recorded responses
  */
 public record Archive(
     String postgres,
@@ -35,7 +36,7 @@ public record Archive(
     kept = Objects.requireNonNullElse(kept, Map.of());
   }
 
-  /** Of all archives of a release, beside their folders. */
+  /** The schema shared by all archives of a release, stored next to their directories. */
   public static final String SCHEMA = "schema.sql";
 
   public static final String ROWS = "rows.sql";
@@ -48,13 +49,13 @@ public record Archive(
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
-   * @param username who asked
+   * @param username the user who sent the request
    * @param get a path under {@code /api/v1}
    */
   public record Answered(
       String username, String get, int status, @JsonProperty("answer") JsonNode answer) {}
 
-  /** The folders of all archives of a release. */
+  /** Returns the directories of all archives of a release. */
   public static List<Path> folders(Release release) {
     try (Stream<Path> folders = Files.list(release.data())) {
       return folders.filter(Files::isDirectory).sorted().toList();
@@ -68,7 +69,7 @@ public record Archive(
     return JSON.readValue(json, Archive.class);
   }
 
-  /** One line for each item of a list. */
+  /** Writes the archive as JSON with one line per list item. */
   void write(Path folder, Counterparts counterparts) throws IOException {
     DefaultPrettyPrinter lines =
         new DefaultPrettyPrinter()

@@ -19,8 +19,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP API as a program of any release calls it: by no client of today's, which would know
- * today's server.
+ * Calls the HTTP API as a client of any release would. It avoids the current client, which changes
+ * together with the server.
  */
 public record Calls(HttpClient http, URI server) {
 
@@ -28,14 +28,15 @@ public record Calls(HttpClient http, URI server) {
   private static final String BASE = "/api/v1";
 
   /**
-   * What came back.
+   * An HTTP response.
    *
-   * @param body a missing node when there was none; the type and SHA-256 of a body that is not JSON
+   * @param body the JSON body; a missing node if there is none; the type and SHA-256 if it is not
+   *     JSON
    */
-  @SuppressWarnings("ArrayRecordComponent") // never compared
+  @SuppressWarnings("ArrayRecordComponent") // The array is never compared.
   public record Answer(int status, JsonNode body, HttpHeaders headers, byte[] bytes) {
 
-    /** The body of what was granted. */
+    /** Returns the body, or fails unless the status is 2xx. */
     public JsonNode granted() {
       if (status / 100 != 2) {
         throw new AssertionError("refused: " + status + " " + body);
@@ -49,8 +50,8 @@ public record Calls(HttpClient http, URI server) {
   }
 
   /**
-   * @param path under {@code /api/v1}
-   * @param body fields; null for none
+   * @param path a path under {@code /api/v1}
+   * @param body the JSON fields, or null for no body
    */
   public Answer call(
       String method, String path, @Nullable String token, @Nullable Map<String, ?> body) {
@@ -66,7 +67,7 @@ public record Calls(HttpClient http, URI server) {
     return url.substring(url.indexOf(BASE) + BASE.length());
   }
 
-  /** Sends any body. It is declared as JSON unless the headers name another type. */
+  /** Sends an arbitrary body. It is declared as JSON unless the headers specify another type. */
   Answer send(
       String method,
       String path,

@@ -112,7 +112,7 @@ record CredentialVisit(
     assertThat(open("/auth/refresh", refresh).status()).isIn(401, 403);
   }
 
-  /** Each key has one right, and must be able to do only what that right allows. */
+  /** Each key has one permission, and must be able to do only what that permission allows. */
   private void useApiKeys() {
     String room = "/rooms/" + kept("external room") + "/messages";
     Map<String, String> asUser = Map.of("Kodama-User", kept("external user"));

@@ -17,8 +17,8 @@ import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
 /**
- * A database as text that people can read and {@code psql} can load: statements, and the rows of
- * each table as {@code COPY} has them.
+ * A human-readable database dump that {@code psql} can load: statements, and the rows of each table
+ * in {@code COPY} format.
  */
 public final class DatabaseText {
 
@@ -39,7 +39,7 @@ public final class DatabaseText {
       FROM pg_sequences WHERE schemaname = 'public' AND last_value IS NOT NULL ORDER BY 1
       """;
 
-  /** How Flyway made its table, which no migration tells. */
+  /** Reconstructs the DDL of Flyway's history table, which is not part of any migration. */
   private static final String HISTORY =
       """
       SELECT 'CREATE TABLE flyway_schema_history (' || string_agg(
@@ -58,9 +58,9 @@ public final class DatabaseText {
   private DatabaseText() {}
 
   /**
-   * The schema, as its migrations left it.
+   * Returns the schema that the migrations produce.
    *
-   * @param migrations in their order
+   * @param migrations the migration scripts in order
    */
   static String schema(Connection connection, List<String> migrations) throws SQLException {
     StringBuilder text = new StringBuilder(String.join("\n", migrations));
@@ -71,11 +71,11 @@ public final class DatabaseText {
     return text.toString();
   }
 
-  /** All rows. No trigger fires and no reference is checked when they are loaded. */
+  /** Dumps all rows. Loading them fires no triggers and checks no foreign keys. */
   static String rows(Connection connection) throws SQLException, IOException {
     StringBuilder text = new StringBuilder("SET session_replication_role = replica;\n");
     Map<String, String> tables = baseTables(connection);
-    // Migrations insert rows of their own.
+    // Some migrations insert rows.
     text.append("TRUNCATE ").append(String.join(", ", tables.keySet())).append(";\n");
     query(connection, SEQUENCES).forEach(row -> text.append(row.getFirst()).append('\n'));
     for (Map.Entry<String, String> table : tables.entrySet()) {
@@ -96,14 +96,14 @@ public final class DatabaseText {
     return tables;
   }
 
-  /** The tables and views, each with its columns. */
+  /** Returns the tables and views, each with its columns. */
   public static Map<String, String> tables(Connection connection) throws SQLException {
     Map<String, String> tables = new LinkedHashMap<>();
     query(connection, TABLES).forEach(row -> tables.put(row.get(0), row.get(1)));
     return tables;
   }
 
-  /** Some columns of a table's rows, one row a line, in their own order. */
+  /** Returns the given columns of a table, one row per line, sorted by those columns. */
   public static String rows(Connection connection, String table, String columns)
       throws SQLException, IOException {
     StringWriter rows = new StringWriter();
@@ -113,7 +113,7 @@ public final class DatabaseText {
     return rows.toString();
   }
 
-  /** Runs what stands there; rows go into tables that are there. */
+  /** Executes a dump. The tables for its rows must exist. */
   public static void load(Connection connection, String text) throws SQLException, IOException {
     Matcher rows = ROWS.matcher(text);
     int done = 0;

@@ -8,14 +8,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A field of a request, an answer or a frame, as a line: {@code rooms[].name?: string|null}.
+ * A field of a request, response or frame, written as a line such as {@code rooms[].name?:
+ * string|null}.
  *
- * @param name with those that it stands in, and {@code []} after a list
- * @param optional whether it may be absent, where what it stands in is there
- * @param types the kinds of JSON that it may be
- * @param values the words that it may be; empty for any
- * @param most the greatest number, or length, that may be sent
- * @param unsaid what an absent one counts as
+ * @param name the path of the field, with {@code []} after a list
+ * @param optional whether the field may be absent when its parent is present
+ * @param types the allowed JSON types
+ * @param values the allowed values, or empty for any
+ * @param most the maximum number or length that a client may send
+ * @param unsaid the default of an absent field
  */
 record Field(
     String name,
@@ -46,7 +47,7 @@ record Field(
     return new TreeSet<>(Set.of(text.split("\\|")));
   }
 
-  /** Whether who sent the old one may go on sending it. */
+  /** Returns whether this field accepts everything that the old one accepted. */
   boolean stillTakes(Field old) {
     return (optional || !old.optional)
         && types.containsAll(old.types)
@@ -55,14 +56,14 @@ record Field(
         && (old.unsaid == null || old.unsaid.equals(unsaid));
   }
 
-  /** Whether who reads the old one can read this. */
+  /** Returns whether a client that reads the old field can read this one. */
   boolean stillGives(Field old) {
     return (old.optional || !optional)
         && old.types.containsAll(types)
         && values.containsAll(old.values);
   }
 
-  /** One field that stands for both alternatives. */
+  /** Merges two alternatives into one field that covers both. */
   Field or(Field other) {
     return new Field(
         name,

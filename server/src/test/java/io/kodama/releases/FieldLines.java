@@ -9,9 +9,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares what a call or frame takes and gives. Who sent what was taken may go on sending it, and
- * need not send more; who read what was given finds it there. Other lines are a word and a list, of
- * which everything has to be there still.
+ * Checks the request and response fields of an operation or frame for backward compatibility. Every
+ * previously valid request must remain valid without additional fields, and every previously
+ * returned field must still be returned. Other lines consist of a keyword and a list whose items
+ * must all remain.
  */
 final class FieldLines implements ReleaseList.Comparison {
 
@@ -26,7 +27,7 @@ final class FieldLines implements ReleaseList.Comparison {
     return GIVES + field;
   }
 
-  /** Nothing for an empty list. */
+  /** Formats a keyword and its items as one line, or as no line if there are no items. */
   static List<String> list(String word, Set<String> items) {
     return items.isEmpty() ? List.of() : List.of(word + ": " + String.join(", ", items));
   }
@@ -68,7 +69,10 @@ final class FieldLines implements ReleaseList.Comparison {
     return faults;
   }
 
-  /** What a field stands in, which may be new and left out; empty for the body itself. */
+  /**
+   * Returns the parent of a field, which may itself be new and omitted. Empty for a top-level
+   * field.
+   */
   private static String around(String name) {
     return name.substring(0, Math.max(0, name.lastIndexOf('.'))).replaceFirst("(\\[])+$", "");
   }

@@ -10,12 +10,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The fields that a schema of a description allows, also those within others. */
+/** Extracts the fields that a schema allows, including nested ones. */
 final class Fields {
 
   private final Description description;
 
-  /** Whether bounds and defaults matter: they do for what a client sends. */
+  /** Whether to include bounds and defaults, which matter for what a client sends. */
   private final boolean sent;
 
   Fields(Description description, boolean sent) {
@@ -23,12 +23,12 @@ final class Fields {
     this.sent = sent;
   }
 
-  /** By name. */
+  /** Returns the fields sorted by name. */
   List<Field> of(JsonNode schema) {
     return List.copyOf(within("", schema).values());
   }
 
-  /** A value that stands by itself, such as a parameter. */
+  /** Returns the field for a standalone value, such as a parameter. */
   Field named(String name, boolean optional, JsonNode schema) {
     Set<String> types = new TreeSet<>();
     Set<String> values = new TreeSet<>();
@@ -96,7 +96,7 @@ final class Fields {
     return fields;
   }
 
-  /** What a schema is or may be, with references followed. */
+  /** Returns the alternatives of a schema, following references. */
   private List<JsonNode> alternatives(JsonNode schema) {
     List<JsonNode> parts = new ArrayList<>();
     if (schema.has("$ref")) {

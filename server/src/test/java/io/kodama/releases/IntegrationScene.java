@@ -13,7 +13,7 @@ import java.util.UUID;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** The part of a {@link Scene} with external ids, webhooks, bots, MCP tokens and an import. */
+/** The part of a {@link Scene} with external IDs, webhooks, bots, MCP tokens and an import. */
 record IntegrationScene(Scene scene, Counterparts counterparts) {
 
   static final Map<String, ?> EXTERNAL_USER =

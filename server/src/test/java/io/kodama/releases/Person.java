@@ -1,10 +1,10 @@
 package io.kodama.releases;
 
 /**
- * Somebody who used a server of a release, with what their devices and their memory hold.
+ * A user of a released server, with that user's credentials.
  *
- * @param device where both tokens are from
- * @param accessToken expired long ago; what it says can be signed anew with the server's key
+ * @param device the device that both tokens were issued to
+ * @param accessToken an expired token, whose claims can be signed again with the server's key
  */
 public record Person(
     String username, String password, String device, String accessToken, String refreshToken) {}

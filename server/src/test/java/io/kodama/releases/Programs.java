@@ -16,14 +16,17 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * The Java programs of a release. They are text and no part of the project's own sources, so that
- * nobody renames something in them along with the client: as their authors would, they notice.
+ * The Java client programs of a release. They are stored as resources, not project sources, so that
+ * a refactoring of the client cannot update them. They break as the code of real users would.
  */
 public final class Programs {
 
   private Programs() {}
 
-  /** Compiles them against today's client into a folder, and runs each with the same arguments. */
+  /**
+   * Compiles the programs against the current client into a directory, and runs each with the same
+   * arguments.
+   */
   public static void run(Release release, Path folder, String... arguments) throws Exception {
     List<Path> sources = sources(release);
     compile(release, sources, folder);

@@ -38,8 +38,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * No test, but a program that archives a new release: it has a {@link Scene} played on the
- * release's own server and keeps what that leaves. The README beside the archives tells how.
+ * Records the archive of a new release. This is a tool, not a test: it runs a {@link Scene} on that
+ * release's server and saves the resulting data. See the README next to the archives for usage.
  */
 class RecordArchive {
 
@@ -72,7 +72,7 @@ class RecordArchive {
     void on(Scene scene, Counterparts counterparts, Connection database) throws Exception;
   }
 
-  /** A team that uses everything. */
+  /** Records a team that uses every feature. */
   @Test
   void recordTeam() throws Exception {
     String rows =
@@ -108,7 +108,7 @@ class RecordArchive {
         .isSubsetOf(MAY_BE_EMPTY);
   }
 
-  /** Somebody who went on with what was there to try. */
+  /** Records a demo server that a new user went on to use. */
   @Test
   void recordDemo() throws Exception {
     record("demo", List.of("--demo"), (scene, _, _) -> scene.join("mika"), scene -> {});
@@ -117,8 +117,8 @@ class RecordArchive {
   /**
    * Records one archive and returns its rows.
    *
-   * @param flags of {@code kodama run}
-   * @param last done when all else is: what it leaves would be swept away soon
+   * @param flags the flags for {@code kodama run}
+   * @param last runs after everything else, because the server soon cleans up the data it leaves
    */
   private String record(String name, List<String> flags, Play play, Consumer<Scene> last)
       throws Exception {
@@ -190,7 +190,7 @@ class RecordArchive {
         .until(() -> !DatabaseText.rows(connection, table, "1").isEmpty());
   }
 
-  /** The server leaves alone what another is at work on, and would soon have swept it away. */
+  /** Locks the deleted rooms. The server skips locked rows and would otherwise purge them soon. */
   private static void holdDeletedRooms(Connection connection) throws SQLException {
     connection.setAutoCommit(false);
     try (Statement statement = connection.createStatement()) {
@@ -218,7 +218,10 @@ class RecordArchive {
     return output.strip();
   }
 
-  /** What everybody is told of themselves and of each room, and the messages of each room once. */
+  /**
+   * Records each user's responses about their own account and each room, and the messages of each
+   * room once.
+   */
   private static List<Answered> ask(Calls calls, Scene scene) {
     List<Answered> answers = new ArrayList<>();
     List<String> read = new ArrayList<>();

@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One release that people rely on.
+ * A published release that must stay compatible.
  *
- * @param number 1 for the first
- * @param folder what is kept of it
+ * @param number the release number, starting at 1
+ * @param folder the directory with its recorded lists and data
  */
 public record Release(int number, Path folder) {
 
   private static final Path ALL = Path.of("src", "test", "resources", "releases");
 
-  /** From the first to the latest. */
+  /** Returns all releases, oldest first. */
   public static List<Release> all() {
     try (Stream<Path> folders = Files.list(ALL)) {
       return folders
@@ -35,7 +35,7 @@ public record Release(int number, Path folder) {
     return new Release(number, ALL.resolve(Integer.toString(number)));
   }
 
-  /** What its servers left: the schema, and a folder for each of them. */
+  /** Returns the directory with the recorded data: the schema, and one subdirectory per server. */
   public Path data() {
     return folder.resolve("data");
   }

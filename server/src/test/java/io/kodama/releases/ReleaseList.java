@@ -12,14 +12,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A list of what programs, files and people may rely on: names, and below each, indented, what
- * holds for it. Lines that begin with {@code #} say something to the reader. What had to change is
- * followed by how it is now, and why:
+ * A list of public names that must stay compatible, each followed by indented lines that describe
+ * it. Lines that start with {@code #} are comments. An intentional change is followed by its new
+ * form and the reason:
  *
  * <pre>
- *   default 0.0.0.0
- *   now default 127.0.0.1
- *   because nobody expects …
+ * default 0.0.0.0
+ * now default 127.0.0.1
+ * because …
  * </pre>
  */
 public final class ReleaseList {
@@ -28,28 +28,28 @@ public final class ReleaseList {
   private static final String NOW = "now ";
   private static final String BECAUSE = "because ";
 
-  /** What of an entry does not hold any more. */
+  /** Finds the incompatible changes of an entry. */
   @FunctionalInterface
   public interface Comparison {
 
     /**
-     * @param name of the entry
-     * @param then the lines below it, when it was released
-     * @param now the same today
-     * @return one sentence or line for each fault
+     * @param name the name of the entry
+     * @param then its lines at the time of the release
+     * @param now its current lines
+     * @return one description for each incompatibility
      */
     List<String> faults(String name, List<String> then, List<String> now);
   }
 
-  /** For lines that either stand there today or do not. */
+  /** Requires every released line to be present unchanged. */
   public static final Comparison SAME_LINES =
       (name, then, now) -> then.stream().filter(line -> !now.contains(line)).toList();
 
   private ReleaseList() {}
 
   /**
-   * Fails with everything that a release had and today's product has not; what is new is free. With
-   * {@code -Dkodama.release.write=N} it first writes the list of release N.
+   * Fails with a list of everything that a release had and the current version lacks. Additions are
+   * allowed. With {@code -Dkodama.release.write=N}, first writes the list of release N.
    */
   public static void assertKept(
       String file, SortedMap<String, List<String>> today, Comparison comparison) {
@@ -103,7 +103,9 @@ public final class ReleaseList {
 
   private static void add(String line, List<String> below) {
     if (line.startsWith(NOW)) {
-      below.set(below.size() - 1, line); // until a reason follows, it is not what is there today
+      below.set(
+          below.size() - 1,
+          line); // Keeps its prefix, and so matches no current line, until a reason follows.
     } else if (line.startsWith(BECAUSE)) {
       below.set(below.size() - 1, below.getLast().substring(NOW.length()));
     } else {

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What counts as kept, and what does not. */
+/** Tests which changes count as compatible. */
 class ReleaseListTest {
 
   private static final String CALL = "POST /rooms";

@@ -18,8 +18,8 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
- * What people set and name around the server is still there: the environment variables of scripts
- * and containers, the services and volumes of Compose, the values of the Helm chart.
+ * Checks that the released deployment interface still exists: the environment variables of scripts
+ * and containers, the Compose services and volumes, and the Helm chart values.
  */
 class ReleasedDeploymentTest {
 
@@ -94,7 +94,9 @@ class ReleasedDeploymentTest {
       section.forEach(
           (key, inner) -> flatten(place.isEmpty() ? "" + key : place + "." + key, inner, lines));
     } else if (value instanceof Map<?, ?> || place.contains(".resources.")) {
-      lines.add(place); // what to put there is up to people, or to how much a server needs
+      lines.add(
+          place); // The value depends on the operator's choice or on the resources that a server
+                  // needs.
     } else {
       lines.add(place + ": " + (value.equals("") ? "\"\"" : value));
     }

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * The frames of every release are still read and written. They are compared by their description,
- * which other tests hold to the server ({@code AsyncApiTest}).
+ * Checks that the frames of every release are still read and written. It compares the
+ * specification, which {@code AsyncApiTest} verifies against the server.
  */
 class ReleasedFramesTest {
 

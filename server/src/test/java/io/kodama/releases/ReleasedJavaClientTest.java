@@ -21,8 +21,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Programs that were compiled against the Java client of any release run with today's: every public
- * class, method and field is there, with the same signature, and no interface asks for more.
+ * Checks that programs compiled against the Java client of any release run with the current one.
+ * Every public class, method and field must keep its signature, and no interface may gain an
+ * abstract method.
  */
 class ReleasedJavaClientTest {
 
@@ -30,7 +31,7 @@ class ReleasedJavaClientTest {
 
   private static final Set<String> OF_ALL = Set.of("equals", "hashCode", "toString");
 
-  /** A method that whoever implements or extends has to write. */
+  /** Marks a method that an implementation or subclass must provide. */
   private static final String ASKS_FOR = "asks for ";
 
   @Test
@@ -71,7 +72,7 @@ class ReleasedJavaClientTest {
     supertypes(type).forEach(supertype -> lines.add("is " + supertype));
     for (Field field : type.getFields()) {
       String line = name(field.getGenericType()) + " " + field.getName();
-      // Programs hold the value of a constant themselves.
+      // The compiler inlines the value of a constant into programs.
       lines.add(
           word(field.accessFlags())
               + line
@@ -128,7 +129,7 @@ class ReleasedJavaClientTest {
     return Arrays.stream(types).map(ReleasedJavaClientTest::name).collect(Collectors.joining(", "));
   }
 
-  /** Without the packages of Java's own types, whose names are known. */
+  /** Returns the type name without the package for JDK types. */
   private static String name(Type type) {
     return type.getTypeName().replaceAll("\\bjavax?\\.(?:[a-z]+\\.)+(?=[A-Z])", "");
   }

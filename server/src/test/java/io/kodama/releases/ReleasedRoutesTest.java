@@ -13,15 +13,15 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * The HTTP API of every release is still there. It is compared by its description, which other
- * tests hold to the server ({@code OpenApiIT}).
+ * Checks that the HTTP API of every release still exists. It compares the specification, which
+ * {@code OpenApiIT} verifies against the server.
  */
 class ReleasedRoutesTest {
 
   private static final Set<String> METHODS =
       Set.of("get", "head", "options", "put", "post", "patch", "delete");
 
-  /** What any call may answer, whatever it does. */
+  /** Statuses that any operation may return. */
   private static final Set<String> ANY = Set.of("408", "413", "500", "503");
 
   private final Description description = Description.open("openapi.yaml");

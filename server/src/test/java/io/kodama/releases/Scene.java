@@ -13,8 +13,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A team that uses a bit of everything, by the HTTP API alone: what an archive of a release is made
- * of. Add each new kind of data here or to {@link ContentScene}, {@link AccountScene} or {@link
+ * A team that uses every feature through the HTTP API, to produce the archive of a release. Add
+ * each new kind of data here or to {@link ContentScene}, {@link AccountScene} or {@link
  * IntegrationScene}, so that the next release records it.
  */
 final class Scene {
@@ -69,7 +69,7 @@ final class Scene {
     return person(username).accessToken();
   }
 
-  /** Stores a credential or id in the archive. */
+  /** Stores a credential or ID in the archive. */
   void keep(String name, String value) {
     kept.put(name, value);
   }
@@ -82,7 +82,7 @@ final class Scene {
     return kept;
   }
 
-  /** Adds paths whose responses to this user are recorded when the scene has ended. */
+  /** Adds paths whose responses to this user are recorded at the end of the scenario. */
   void view(String username, String... paths) {
     views(username).addAll(List.of(paths));
   }
@@ -91,11 +91,12 @@ final class Scene {
     return views.computeIfAbsent(username, _ -> new ArrayList<>());
   }
 
-  /** The administrator is the first. */
+  /** Registers the users. The first becomes the administrator. */
   void signUp() {
     signUp("sakura", "correct horse battery", "さくら 🌸");
-    signUp("Ren.Ito", "über den Wölkchen", "Ren Itō"); // each letter one character
-    signUp("hana", "u\u0308ber den Wo\u0308lkchen", "花"); // as a Mac types it
+    signUp("Ren.Ito", "über den Wölkchen", "Ren Itō"); // Precomposed characters.
+    signUp(
+        "hana", "u\u0308ber den Wo\u0308lkchen", "花"); // Decomposed characters, as typed on a Mac.
     signUp("健太", "か\u3099んばれ健太くん", "健太");
     signUp("ken", "staple in the rain", "ken");
     changePassword(person("ken"));
@@ -156,10 +157,10 @@ final class Scene {
     return Objects.requireNonNull(people.get(username));
   }
 
-  /** Rooms of every type, with messages, read markers, roles, and people who left. */
+  /** Creates rooms of every type, with messages, read markers, roles and former members. */
   void talk() {
     room("sakura", "direct", null, "Ren.Ito");
-    room("ken", "direct", null, "sakura"); // nothing said yet
+    room("ken", "direct", null, "sakura"); // This room stays empty.
     String hanami = room("sakura", "group", "花見 Hanami 🌸", "Ren.Ito", "hana", "健太", "ken");
     room("hana", "group", null, "健太");
     String general = room("sakura", "channel", "general");
@@ -220,7 +221,7 @@ final class Scene {
     return Long.parseLong(messagePath.substring(messagePath.lastIndexOf('/') + 1));
   }
 
-  /** Where devices stand, and what wants to be told where. */
+  /** Sets sync cursors, notification settings and push subscriptions. */
   void settle() {
     String hanami = rooms.get(2);
     call(
@@ -242,7 +243,7 @@ final class Scene {
         "PUT",
         "/rooms/" + hanami + "/notifications",
         Map.of("level", "none", "muted_until", "2099-01-01T00:00:00Z"));
-    // Nobody writes to its rooms any more, and nobody answers at such an address.
+    // No further messages are sent to this user's rooms, and the endpoint does not exist.
     call(
         "健太",
         "PUT",
@@ -266,7 +267,9 @@ final class Scene {
     post("Ren.Ito", rooms.getFirst(), Map.of("content", "a notification is pending"));
   }
 
-  /** Somebody comes to a server that has people and channels already, and says something there. */
+  /**
+   * Registers a user on a server that already has users and channels, and posts in each channel.
+   */
   void join(String username) {
     signUp(username, "correct horse battery", "Newcomer");
     for (JsonNode channel : call(username, "GET", "/channels", null).granted().get("channels")) {
@@ -277,7 +280,7 @@ final class Scene {
     }
   }
 
-  /** Last of all: what is left of it is swept away within seconds. */
+  /** Deletes a room. Call it last, because the server purges the room's data within seconds. */
   void deleteRoom() {
     call("ken", "DELETE", "/rooms/" + rooms.remove(5), null);
   }

@@ -25,8 +25,8 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * The people of an archive come back, with the tokens, passwords and keys that they had, and go on
- * where they were. Who finds everything has to come first, since the others change something.
+ * Verifies that the users of an archive can continue with their old tokens, passwords and keys. The
+ * check of the recorded responses must run first, because the other checks modify data.
  */
 public final class Visit {
 
@@ -35,7 +35,7 @@ public final class Visit {
   private final Calls calls;
   private final Archive archive;
 
-  /** Of each person, by name: the one they had, if it had been given out a moment ago. */
+  /** Each user's archived access token by username, signed again as if it had just been issued. */
   private final Map<String, String> accessTokens = new HashMap<>();
 
   public Visit(Calls calls, Archive archive, Path folder)
@@ -63,7 +63,7 @@ public final class Visit {
     return token.serialize();
   }
 
-  /** Everybody is told what they were told then, and perhaps more. */
+  /** Verifies that every recorded response is still returned, possibly with additional fields. */
   public void findEverything() {
     assertThat(archive.answers()).isNotEmpty();
     List<String> faults = new ArrayList<>();
@@ -98,7 +98,10 @@ public final class Visit {
     }
   }
 
-  /** New messages come right after the old ones; an old one that is sent again is known. */
+  /**
+   * Verifies that new messages directly follow the old ones, and that a resent old message is
+   * deduplicated.
+   */
   public void sendOn() {
     String username = archive.people().getFirst().username();
     for (JsonNode room : get(username, "/rooms?limit=500").get("rooms")) {

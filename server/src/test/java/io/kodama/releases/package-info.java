@@ -1,6 +1,6 @@
 /**
- * What is released stays good: holds today's product to the lists, the data and the programs of
- * every release, which stand in {@code src/test/resources/releases}.
+ * Backward compatibility tests. They check the current version against the lists, data and programs
+ * of every release in {@code src/test/resources/releases}.
  */
 @NullMarked
 package io.kodama.releases;

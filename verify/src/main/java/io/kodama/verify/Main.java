@@ -8,8 +8,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /**
- * {@code verify …} and {@code drill …} of the command line. Exits with 0 when everything held, 1
- * when not or when it could not be run, 2 on usage.
+ * Entry point of the {@code verify} and {@code drill} commands. Exits with 0 if all checks passed,
+ * 1 if a check failed or the run could not complete, and 2 on a usage error.
  */
 @Command(
     name = "kodama",

@@ -1,8 +1,8 @@
 /**
- * The proof under fault: {@code ./kodama verify} has {@link io.kodama.verify.people people} chat
- * while {@link io.kodama.verify.fault faults} happen, and {@link io.kodama.verify.check checks}
- * what they {@link io.kodama.verify.history saw}. {@code ./kodama drill} {@linkplain
- * io.kodama.verify.drill rehearses} the loss of everything.
+ * Fault injection testing. {@code ./kodama verify} runs {@link io.kodama.verify.people simulated
+ * users} while it injects {@link io.kodama.verify.fault faults}, and then {@link
+ * io.kodama.verify.check checks} the recorded {@link io.kodama.verify.history history}. {@code
+ * ./kodama drill} {@linkplain io.kodama.verify.drill rehearses} disaster recovery.
  */
 @NullMarked
 package io.kodama.verify;

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The disaster drill as people run it. A cluster with spares takes a minute to start, twice. */
+/**
+ * Runs the disaster recovery drill from the command line. It starts a cluster with standbys twice,
+ * which takes a minute each time.
+ */
 @Tag("long")
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
 class DrillIT {

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tool in small on the plain server; beside {@link VerifyIT}, so that both may run at once. */
+/**
+ * A short run against the single-process server. Separate from {@link VerifyIT} so that both can
+ * run in parallel.
+ */
 @Tag("long")
 class EmbeddedVerifyIT {
 

@@ -9,19 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
 
-/** Runs the tool on the server's jar, which people start. */
+/** Runs the verification tool against the packaged server jar. */
 final class Tool {
 
   private static final Path JAR = Path.of("../server/target/kodama.jar");
 
   private Tool() {}
 
-  /** What it printed; its exit status is checked. */
+  /** Runs {@code verify}, asserts its exit status, and returns its output. */
   static List<String> verify(Path out, int expected, String... flags) {
     return run("verify", out, expected, flags);
   }
 
-  /** The same of another command. */
+  /** Runs a command, asserts its exit status, and returns its output. */
   static List<String> run(String command, Path out, int expected, String... flags) {
     assertThat(JAR).as("the server's jar, built by: mvn -pl server -am package").exists();
     List<String> arguments =

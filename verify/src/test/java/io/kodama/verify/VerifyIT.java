@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The whole tool in small, on the server that runs from the jar that people start: with every run
- * of the tests a minute and a few faults, and the rest when there is time.
+ * Short end-to-end runs against the packaged server jar. A one-minute run with a few faults is part
+ * of every test run; the others are tagged as long.
  */
 @Tag("system")
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})

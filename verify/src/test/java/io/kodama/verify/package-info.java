@@ -1,4 +1,4 @@
-/** The whole tool. */
+/** End-to-end tests of the verification tool. */
 @NullMarked
 package io.kodama.verify;
 

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** A connection that hears of changes, and tells of each text that comes. Its own thread reads. */
+/**
+ * A connection that receives message changes and reports the new content of each. Reads on a
+ * dedicated thread.
+ */
 final class Ear implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -32,7 +35,7 @@ final class Ear implements AutoCloseable {
             new Target(gateway, null, null, Duration.ofSeconds(10), MAX_BYTES), new SecureRandom());
   }
 
-  /** Ends with the welcome, or with what went wrong. */
+  /** Connects. The future completes on {@code welcome} or fails with the I/O error. */
   CompletableFuture<Void> open() {
     Thread.ofVirtual().name("ear").start(this::listen);
     return welcomed;

@@ -22,21 +22,26 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
- * Rooms in which one member edits messages, one after the other, and all hear of it. What is edited
- * holds the number of the edit, so that each who hears can tell how long it took. One thread calls.
+ * Generates message edits: in each room, one member edits messages in turn and all members receive
+ * the changes.
+ *
+ * <p>The new content holds the edit's scheduled time, from which each receiver computes the
+ * latency. Call from one thread.
  */
 public final class Editors implements AutoCloseable {
 
   private static final int ROOMS = 20;
   private static final int MEMBERS = 5;
 
-  /** A message is edited again only when nobody waits for the edit before. */
+  /**
+   * Messages per room: enough that an edit is delivered before the same message is edited again.
+   */
   private static final int MESSAGES = 20;
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final long LONGEST_MICROS = TimeUnit.MINUTES.toMicros(10);
 
-  /** Each person edits on so many devices, so that one answer that is late holds up few. */
+  /** Connections per editing user, so that one slow response delays few edits. */
   private static final int HANDS = 5;
 
   private final List<String> rooms = new ArrayList<>();
@@ -49,7 +54,7 @@ public final class Editors implements AutoCloseable {
 
   private Editors() {}
 
-  /** Makes users, rooms and messages, and connects everybody. */
+  /** Creates the users, rooms and messages, and connects all members. */
   public static Editors make(KodamaApi admin, URI api, List<URI> gateways) throws IOException {
     Editors all = new Editors();
     String name = "e" + UUID.randomUUID().toString().substring(0, 8);
@@ -100,14 +105,14 @@ public final class Editors implements AutoCloseable {
     return all;
   }
 
-  /** Begins to count anew. */
+  /** Resets the latency histogram. */
   public void reset() {
     latencies = new ConcurrentHistogram(LONGEST_MICROS, 3);
   }
 
   /**
-   * Edits for a while, evenly, whatever the answers take; ends when the last is heard by all, or
-   * patience ends.
+   * Sends edits at a constant rate, regardless of response times. The future completes when all
+   * members have received the last edit, or on timeout.
    */
   public CompletableFuture<Void> run(double perSecond, double seconds) {
     CompletableFuture<Void> done = new CompletableFuture<>();
@@ -148,17 +153,20 @@ public final class Editors implements AutoCloseable {
     }
   }
 
-  /** Copies that somebody still waits for. */
+  /** Returns the number of edit deliveries that are still outstanding. */
   public long missing() {
     return (edits.get() - refused.get()) * MEMBERS - heard.get();
   }
 
-  /** Edits that were not done. */
+  /** Returns the number of edits that failed. */
   public long refused() {
     return refused.get();
   }
 
-  /** Microseconds from the moment an edit was due until each member heard of it. */
+  /**
+   * Returns the latencies from an edit's scheduled time to its receipt by each member, in
+   * microseconds.
+   */
   public Histogram latencies() {
     return latencies;
   }

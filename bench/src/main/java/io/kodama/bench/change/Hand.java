@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Edits messages on a connection of its own, each when it is due or the one before is answered. */
+/**
+ * Sends edits sequentially on one connection. Each edit waits for the response to the previous one.
+ */
 final class Hand implements AutoCloseable {
 
   private record Edit(String path, long due) {}
@@ -16,7 +18,7 @@ final class Hand implements AutoCloseable {
   private final Thread thread = Thread.ofVirtual().name("hand").unstarted(this::work);
 
   /**
-   * @param refused called for each edit that is not done
+   * @param refused called for each edit that fails
    */
   Hand(KeptHttp http, Runnable refused) {
     this.http = http;
@@ -24,7 +26,10 @@ final class Hand implements AutoCloseable {
     thread.start();
   }
 
-  /** The text says when the edit was due, in nanoseconds, so that whoever hears of it can tell. */
+  /**
+   * Queues an edit. The new content holds the scheduled time in nanoseconds, so that receivers can
+   * compute the latency.
+   */
   void edit(String path, long due) {
     edits.add(new Edit(path, due));
   }

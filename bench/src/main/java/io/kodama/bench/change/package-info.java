@@ -1,4 +1,4 @@
-/** Messages that are changed while others are sent: who edits them, and who waits to hear of it. */
+/** Message edit load: clients that send edits and clients that measure their delivery. */
 @NullMarked
 package io.kodama.bench.change;
 

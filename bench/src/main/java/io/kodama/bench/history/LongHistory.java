@@ -16,13 +16,15 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 
 /**
- * Millions of messages put straight into the store of a server that the tool started: what the
- * server would have written, without the years that it would have taken. One large room has every
- * tenth of them, or all where there are no small ones.
+ * Bulk-loads millions of messages directly into the database of a server that the tool started, in
+ * the form that the server would have written.
  *
- * @param messages in all rooms together
- * @param contentChars of each, where there are no texts
- * @param texts what they say in turn, each hundredth with its number behind it
+ * <p>One large room gets every tenth message, or all messages if there are no small rooms.
+ *
+ * @param messages the total number of messages in all rooms
+ * @param contentChars the message length, used if {@code texts} is empty
+ * @param texts the message contents, used in rotation; every hundredth message has its number
+ *     appended
  */
 public record LongHistory(
     long largeRoom,
@@ -32,7 +34,7 @@ public record LongHistory(
     int contentChars,
     List<String> texts) {
 
-  /** Every so many message is the large room's. */
+  /** Every Nth message goes to the large room. */
   private static final int SHARE = 10;
 
   private static final int BATCH = 100_000;
@@ -43,7 +45,7 @@ public record LongHistory(
     texts = List.copyOf(texts);
   }
 
-  /** How many messages the large room has; its last {@code seq}. */
+  /** Returns the number of messages in the large room, which is also its last {@code seq}. */
   public long largeRoomMessages() {
     return (messages + share() - 1) / share();
   }
@@ -52,16 +54,16 @@ public record LongHistory(
     return smallRooms.isEmpty() ? 1 : SHARE;
   }
 
-  /** The {@code message_id} at a {@code seq} of the large room. */
+  /** Returns the {@code message_id} at a {@code seq} of the large room. */
   public long messageId(long seq) {
     return 1 + (seq - 1) * share();
   }
 
   /**
-   * Writes it, and leaves the table as one that has been there for long: vacuumed, counted and on
-   * disk.
+   * Inserts the messages, then vacuums, analyzes and checkpoints so that the table is in a steady
+   * state.
    *
-   * @param written hears after each batch how many messages are there
+   * @param written called after each batch with the number of messages inserted so far
    */
   public void fill(Database database, LongConsumer written) {
     try (Connection connection = database.connect()) {
@@ -97,10 +99,12 @@ public record LongHistory(
     }
   }
 
-  /** A unique key, as PostgreSQL writes it. */
+  /** A unique constraint, with its definition as reported by PostgreSQL. */
   private record Key(String name, String definition) {}
 
-  /** An index made at the end takes a fraction of the time of one that grows row by row. */
+  /**
+   * Drops the unique constraints: rebuilding an index is much faster than updating it row by row.
+   */
   private static List<Key> dropKeys(Connection connection) throws SQLException {
     List<Key> keys = new ArrayList<>();
     try (Statement statement = connection.createStatement();
@@ -122,7 +126,7 @@ public record LongHistory(
     }
   }
 
-  /** Gives the first messages of the large room reactions, threads and edits. */
+  /** Adds reactions, threads and edits to the first messages of the large room. */
   public void change(Database database, long upToSeq) {
     try (Connection connection = database.connect()) {
       try (PreparedStatement react = connection.prepareStatement(sql("react"))) {

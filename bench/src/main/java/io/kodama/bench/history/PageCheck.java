@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Holds every page to what must stand there, message by message. One thread. */
+/** Verifies every message of a history page against the expected history. Not thread-safe. */
 public final class PageCheck {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -24,9 +24,9 @@ public final class PageCheck {
   }
 
   /**
-   * Looks at one page.
+   * Verifies one page.
    *
-   * @param beforeSeq what was asked for; null for the newest
+   * @param beforeSeq the requested {@code before_seq}, or null for the newest page
    */
   public void check(byte[] body, @Nullable Long beforeSeq) throws IOException {
     JsonNode page = JSON.readTree(body);
@@ -57,7 +57,7 @@ public final class PageCheck {
     }
   }
 
-  /** Messages that were read and stood where they must. */
+  /** Returns the number of messages that were read and matched the expected history. */
   public long messages() {
     return messages;
   }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
-/** Asks for pages of a room, one after the other on a kept connection. One thread. */
+/** Fetches a room's history pages sequentially over a keep-alive connection. Not thread-safe. */
 public final class PageReader implements AutoCloseable {
 
   private final KeptHttp http;
@@ -15,10 +15,10 @@ public final class PageReader implements AutoCloseable {
   }
 
   /**
-   * The body of a page.
+   * Returns the response body of a history page.
    *
-   * @param beforeSeq null for the newest
-   * @throws IOException also when the server refuses
+   * @param beforeSeq null for the newest page
+   * @throws IOException on an I/O error or if the server rejects the request
    */
   public byte[] page(String roomId, @Nullable Long beforeSeq, int limit) throws IOException {
     String before = beforeSeq == null ? "" : "&before_seq=" + beforeSeq;

@@ -10,13 +10,10 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * What people might say, in Japanese and English, made of words of which some are said far more
- * often than others. Immutable.
- */
+/** Generates Japanese and English message text with a skewed word frequency. Immutable. */
 public final class Words {
 
-  /** The higher, the more the first words are preferred. */
+  /** Higher values favor the first words more strongly. */
   private static final double SLOPE = 2.5;
 
   private static final int LEAST = 4;
@@ -32,12 +29,12 @@ public final class Words {
     }
   }
 
-  /** The commonest word is 0, the rarest 1. */
+  /** Returns a word by rarity, from 0 (most common) to 1 (rarest). */
   public String word(double rarity) {
     return words.get((int) Math.min(words.size() - 1, rarity * words.size()));
   }
 
-  /** Messages that differ. */
+  /** Returns random message texts. */
   public List<String> texts(int count, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     return IntStream.range(0, count).mapToObj(i -> text(random)).toList();

@@ -1,4 +1,4 @@
-/** A long history made in short time, and its pages read as a client reads them. */
+/** Bulk-loads a large message history and reads its pages like a client. */
 @NullMarked
 package io.kodama.bench.history;
 

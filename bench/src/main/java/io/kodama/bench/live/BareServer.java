@@ -23,9 +23,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
- * What the sockets of this machine allow: for each event that it is sent it writes as many bytes to
- * as many sockets as a room has watchers, all that a socket is owed in one write. It knows no
- * people and no slow readers, and encodes nothing. A process of its own.
+ * A minimal fan-out server that measures the socket throughput limit of this machine. Runs as a
+ * separate process.
+ *
+ * <p>For each event received, it writes the same number of bytes to as many sockets as a room has
+ * watchers, batching each socket's pending events into one write. It has no users, slow-reader
+ * handling or encoding.
  */
 public final class BareServer {
 
@@ -39,7 +42,7 @@ public final class BareServer {
   private final AtomicInteger connected = new AtomicInteger();
   private final int watchers;
 
-  /** Events, by the number of a socket. */
+  /** Number of pending events per socket, indexed by socket number. */
   private final AtomicIntegerArray owed;
 
   private BareServer(int clients, int watchers) {
@@ -50,7 +53,7 @@ public final class BareServer {
     }
   }
 
-  /** Arguments: port, clients, watchers of a room. Listens until it is ended. */
+  /** Listens until the process is terminated. Arguments: port, clients, watchers per room. */
   public static void main(String[] args) throws InterruptedException {
     new BareServer(Integer.parseInt(args[1]), Integer.parseInt(args[2]))
         .listen(Integer.parseInt(args[0]));
@@ -79,13 +82,13 @@ public final class BareServer {
 
   private record Watcher(int number, Channel channel) {}
 
-  /** Writes to the sockets of one event loop, on that loop. */
+  /** Writes to the sockets of one event loop. Runs on that loop. */
   private final class Writer implements Runnable {
 
     private final List<Watcher> sockets = new ArrayList<>();
     private final AtomicBoolean isCalled = new AtomicBoolean();
 
-    /** In a flood events gather between two turns, as they do in Kodama. */
+    /** Earliest time of the next run. Under load, events accumulate between runs, as in Kodama. */
     private long nextNanos = System.nanoTime();
 
     void inTime(EventLoop loop) {

@@ -3,7 +3,7 @@ package io.kodama.bench.live;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/** Nothing but the bytes of events; for {@link BareServer}. */
+/** The protocol of {@link BareServer}: raw event payloads only. */
 final class BareWords implements Words {
 
   @Override

@@ -2,7 +2,7 @@ package io.kodama.bench.live;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Events that arrived on one event loop: written by that loop alone, read by any thread. */
+/** Counts the events received on one event loop. Only that loop writes; any thread may read. */
 final class Count {
 
   private final AtomicLong events = new AtomicLong();

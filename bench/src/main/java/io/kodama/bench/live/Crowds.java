@@ -4,30 +4,30 @@ import java.net.URI;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The two ways in which people watch: all one room, or many small ones. */
+/** Creates groups of live event subscribers, for one large room or many small rooms. */
 public final class Crowds {
 
   private Crowds() {}
 
   /**
-   * Who watches which rooms.
+   * The assignment of clients to rooms.
    *
-   * @param rooms all of them, by number; each client watches as many as a room has watchers, its
-   *     own and those after it
+   * @param rooms the number of rooms; each client watches {@code watchers} consecutive rooms,
+   *     starting at its own number
    */
   public record Shape(int clients, int rooms, int watchers) {
 
-    /** One room with everybody. */
+    /** Returns a topology in which all clients watch one room. */
     public static Shape one(int clients) {
       return new Shape(clients, 1, clients);
     }
 
-    /** As many rooms as clients, with so many in each. */
+    /** Returns a topology with one room per client and the given number of watchers per room. */
     public static Shape many(int clients, int watchers) {
       return new Shape(clients, clients, watchers);
     }
 
-    /** The numbers of the rooms of a client. */
+    /** Returns the numbers of the rooms that a client watches. */
     public int[] roomsOf(int client) {
       return rooms == 1
           ? new int[] {0}
@@ -35,7 +35,7 @@ public final class Crowds {
     }
   }
 
-  /** People on Kodama, who are members of what they watch. */
+  /** Connects Kodama users, who must be members of the rooms that they watch. */
   public static LiveCrowd kodama(
       int threads, URI server, Shape shape, List<String> tokens, List<String> rooms) {
     return new LiveCrowd(

@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Kodama's own: one object of JSON in each frame. */
+/** The Kodama protocol, with one JSON object per frame. */
 final class KodamaWords implements Words {
 
   private static final String WATCHERS = "\"name\":\"watchers\"";
@@ -16,8 +16,8 @@ final class KodamaWords implements Words {
   private int unknown;
 
   /**
-   * @param watched ids of the rooms to watch
-   * @param rooms all, by number
+   * @param watched the IDs of the rooms to watch
+   * @param rooms the IDs of all rooms, indexed by room number
    */
   KodamaWords(String token, List<String> watched, List<String> rooms) {
     this.token = token;
@@ -58,7 +58,7 @@ final class KodamaWords implements Words {
     in.skipBytes(length);
   }
 
-  /** {@code {"type":"event"…}}: no other frame has a v there. */
+  /** Matches {@code {"type":"event"…}}. No other frame type has a 'v' at that offset. */
   private static boolean isEvent(ByteBuf in) {
     return in.getByte(in.readerIndex() + 10) == 'v';
   }

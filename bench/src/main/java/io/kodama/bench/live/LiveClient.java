@@ -13,12 +13,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One WebSocket that watches. It counts events and does nothing else with them, so that the load
- * tool leaves the machine to the server. On its event loop, unless said otherwise.
+ * A WebSocket subscriber that only counts events, to minimize the load generator's CPU use. Methods
+ * run on its event loop unless noted otherwise.
  */
 final class LiveClient extends ByteToMessageDecoder {
 
-  /** Bytes that every event carries. */
+  /** Payload size of every event. */
   static final int DATA_BYTES = 100;
 
   private static final int BINARY = 0x2;
@@ -37,8 +37,8 @@ final class LiveClient extends ByteToMessageDecoder {
   private boolean upgraded;
 
   /**
-   * @param speaksText whether its frames are text
-   * @param count of its event loop
+   * @param speaksText whether to send text frames instead of binary frames
+   * @param count the counter of this client's event loop
    */
   LiveClient(URI server, Words words, boolean speaksText, Count count) {
     this.server = server;
@@ -47,7 +47,7 @@ final class LiveClient extends ByteToMessageDecoder {
     this.count = count;
   }
 
-  /** Completes when it hears events. */
+  /** Returns a future that completes when the client is subscribed. */
   CompletableFuture<Void> ready() {
     return ready;
   }
@@ -69,7 +69,7 @@ final class LiveClient extends ByteToMessageDecoder {
     open.writeAndFlush(text, open.voidPromise());
   }
 
-  /** Publishes events into a room, each as a frame of its own. Any thread. */
+  /** Publishes events to a room, one frame per event. Thread-safe. */
   void publish(int room, int events) {
     Channel open = Objects.requireNonNull(channel);
     open.eventLoop()
@@ -91,7 +91,7 @@ final class LiveClient extends ByteToMessageDecoder {
             });
   }
 
-  /** Ends the connection. Any thread. */
+  /** Closes the connection. Thread-safe. */
   void close() {
     Channel open = channel;
     if (open != null) {
@@ -99,7 +99,7 @@ final class LiveClient extends ByteToMessageDecoder {
     }
   }
 
-  /** The mask is zero, so that the payload stays as it is. */
+  /** Returns a frame header. The masking key is zero, so the payload needs no masking. */
   private ByteBuf head(int opcode, int length) {
     ByteBuf head = Objects.requireNonNull(channel).alloc().buffer(14);
     head.writeByte(0x80 | opcode);
@@ -186,7 +186,10 @@ final class LiveClient extends ByteToMessageDecoder {
     return true;
   }
 
-  /** What was left over stands before what comes: some servers cut their words anywhere. */
+  /**
+   * Prepends unconsumed bytes to the payload, because some servers split protocol messages across
+   * frames.
+   */
   private void hear(ChannelHandlerContext context, ByteBuf payload) {
     ByteBuf before = said;
     if (before == null) {

@@ -20,18 +20,20 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import org.HdrHistogram.Histogram;
 
-/** Everybody who watches one server, and one who publishes. One thread drives it. */
+/**
+ * The live event subscribers of one server, which also publish the events. Call from one thread.
+ */
 public final class LiveCrowd implements AutoCloseable {
 
   private static final int CONNECTING = 256;
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** Events that a client publishes in one go where there are many rooms. */
+  /** Number of consecutive events that a client publishes when there are many rooms. */
   private static final int IN_A_ROW = 10;
 
   private static final long LOOK_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
-  /** What went out in a flood, and what of it arrived. */
+  /** The result of a throughput run: the delivery rate and the number of lost deliveries. */
   public record Flood(double deliveriesPerSecond, long lost) {}
 
   private final EventLoopGroup loops;
@@ -41,11 +43,11 @@ public final class LiveCrowd implements AutoCloseable {
   private final int watchers;
 
   /**
-   * Connects them all, and waits until everybody hears events.
+   * Connects all clients and waits until they are subscribed.
    *
-   * @param threads event loops
-   * @param words of each client, by number
-   * @param watchers of each room
+   * @param threads the number of event loops
+   * @param words returns the protocol for a client number
+   * @param watchers the number of watchers per room
    */
   LiveCrowd(
       int threads,
@@ -91,7 +93,10 @@ public final class LiveCrowd implements AutoCloseable {
     return counts.values().stream().mapToLong(Count::events).sum();
   }
 
-  /** For as long as some arrive: a server that is slow has lost nothing. */
+  /**
+   * Waits for the given total. Times out only while no events arrive, so slow delivery is not
+   * counted as loss.
+   */
   private void await(long events) {
     long until = 0;
     long before = -1;
@@ -106,14 +111,17 @@ public final class LiveCrowd implements AutoCloseable {
     }
   }
 
-  /** One event after the other into the first room; microseconds until the last one has it. */
+  /**
+   * Publishes single events to the first room and returns the latencies to the last watcher, in
+   * microseconds.
+   */
   public Histogram singles(int count) {
     Histogram last = new Histogram(3);
     for (int i = 0; i < count; i++) {
       long before = heard();
       long start = System.nanoTime();
       clients.getFirst().publish(0, 1);
-      await(before + watchers); // else it counts as long as that was waited for
+      await(before + watchers); // a lost event counts as the full wait time
       last.recordValue((System.nanoTime() - start) / 1000);
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
       if (last.getMaxValue() > PATIENCE.toNanos() / 1000) {
@@ -124,11 +132,11 @@ public final class LiveCrowd implements AutoCloseable {
   }
 
   /**
-   * Publishes into all rooms in turn, each client in its own, as fast as events arrive. The time
-   * counts until the last has arrived.
+   * Publishes to all rooms in turn, each from its own client, as fast as events are delivered. The
+   * measured time ends with the last delivery.
    *
-   * @param window events that may be on their way
-   * @param perSecond events at most
+   * @param window the maximum number of events in flight
+   * @param perSecond the maximum event rate
    */
   public Flood flood(int window, double perSecond, double seconds) {
     long before = heard();

@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 
-/** MQTT 3.1.1 with quality of service 0: packets with a type, a length and a body. */
+/** MQTT 3.1.1 with QoS 0. Each packet has a type, a length and a body. */
 final class MqttWords implements Words {
 
   private static final int CONNECT = 0x10;
@@ -17,7 +17,7 @@ final class MqttWords implements Words {
   private final int[] watched;
 
   /**
-   * @param watched numbers of the rooms to watch
+   * @param watched the numbers of the rooms to watch
    */
   MqttWords(String clientId, int... watched) {
     this.clientId = clientId;

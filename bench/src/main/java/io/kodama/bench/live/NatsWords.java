@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** The client protocol of NATS: lines of text, and after {@code MSG} so many bytes. */
+/** The NATS client protocol: text lines, with a payload after each {@code MSG} line. */
 final class NatsWords implements Words {
 
   private static final String DATA = "x".repeat(LiveClient.DATA_BYTES);
@@ -12,7 +12,7 @@ final class NatsWords implements Words {
   private final int[] watched;
 
   /**
-   * @param watched numbers of the rooms to watch
+   * @param watched the numbers of the rooms to watch
    */
   NatsWords(int... watched) {
     this.watched = watched.clone();

@@ -15,13 +15,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** A server of the same trade on this machine, started for a run. */
+/** A publish/subscribe server that is started locally for comparison with Kodama. */
 public enum Peer {
   NATS("NATS", "nats-server", false),
   MOSQUITTO("Mosquitto", "mosquitto", false),
   BARE("a bare loop", "", false);
 
-  /** On a busy machine a JVM needs many seconds. */
+  /** A JVM can take many seconds to start on a busy machine. */
   private static final Duration TO_START = Duration.ofMinutes(1);
 
   private final String title;
@@ -42,7 +42,7 @@ public enum Peer {
     return speaksText;
   }
 
-  /** Whether it is installed. */
+  /** Returns whether the server is installed. */
   public boolean isThere() {
     return this == BARE || path().isPresent();
   }
@@ -54,7 +54,7 @@ public enum Peer {
         .findFirst();
   }
 
-  /** One that runs, and where it listens. */
+  /** A running server and its address. */
   public record Running(Process process, URI server) implements AutoCloseable {
 
     @Override
@@ -66,10 +66,10 @@ public enum Peer {
   }
 
   /**
-   * Starts it with its own defaults but for the limit on connections.
+   * Starts the server with its default settings, except for the connection limit.
    *
-   * @param folder for its configuration and log
-   * @param shape of the crowd that will come
+   * @param folder the directory for its configuration and log
+   * @param shape the topology of the clients that will connect
    */
   public Running start(Path folder, Crowds.Shape shape) throws IOException {
     int port = freePort();

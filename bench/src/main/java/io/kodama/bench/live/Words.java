@@ -3,24 +3,27 @@ package io.kodama.bench.live;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/** What one client says and hears over its WebSocket, by the protocol of one kind of server. */
+/** The publish/subscribe protocol that one client uses over its WebSocket. */
 interface Words {
 
   String path();
 
-  /** The subprotocol that the server wants to be asked for. */
+  /** Returns the WebSocket subprotocol to request, or null for none. */
   @Nullable String protocol();
 
-  /** The connection stands: says who it is and what it watches. */
+  /** Identifies the client and subscribes, after the WebSocket upgrade. */
   void begin(LiveClient client);
 
-  /** Takes what it can of what was heard; the rest comes again with more behind it. */
+  /**
+   * Consumes the complete protocol messages in the buffer. The rest is passed again with the next
+   * data.
+   */
   void hear(LiveClient client, ByteBuf in);
 
   /**
-   * Writes what publishes an event.
+   * Writes the bytes that publish one event.
    *
-   * @param room by its number
+   * @param room the room number
    */
   void publish(int room, ByteBuf out);
 }

@@ -1,6 +1,6 @@
 /**
- * Live events under load: clients that only watch, the same for Kodama and for servers of the same
- * trade, which speak other words over the same WebSocket.
+ * Live event load: the same WebSocket subscribers run against Kodama and against other
+ * publish/subscribe servers, each with its own protocol.
  */
 @NullMarked
 package io.kodama.bench.live;

@@ -11,9 +11,11 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Every message of a run by number: when it was due, who sent it where, whether it was acked; and
- * how many copies are still to be delivered. Any thread. A message's fields are written before
- * {@code sent} is raised and read after it was read.
+ * Tracks every message of a run by number (scheduled time, sender, room and ack) and counts
+ * outstanding deliveries.
+ *
+ * <p>Thread-safe: a message's fields are written before {@code sent} is incremented and read after
+ * {@code sent} is read.
  */
 public final class Ledger {
 
@@ -48,14 +50,14 @@ public final class Ledger {
     return ids;
   }
 
-  /** From now on latencies go there; between steps only, when nothing is on its way. */
+  /** Starts a new latency recorder. Call only between steps, when no messages are in flight. */
   public Tally newTally() {
     Tally next = new Tally();
     tally = next;
     return next;
   }
 
-  /** Enters a message that is about to be sent, and says its number. */
+  /** Registers a message that is about to be sent and returns its number. */
   int enter(long dueNanos, int sender, Room room) {
     int message = claimed.getAndIncrement();
     Chunk chunk = chunk(message);
@@ -79,7 +81,7 @@ public final class Ledger {
     return chunk;
   }
 
-  /** Whether a number is that of a message which was sent. */
+  /** Returns whether the number belongs to a sent message. */
   boolean knows(long message) {
     return message >= 0 && message < sent.get() + 64L && message < claimed.get();
   }
@@ -119,14 +121,14 @@ public final class Ledger {
     events.computeIfAbsent(event, any -> new LongAdder()).increment();
   }
 
-  /** Something that the protocol's promises rule out. */
+  /** Records a violation of the protocol's guarantees. */
   void violation(String what) {
     if (violationCount.incrementAndGet() <= MAX_VIOLATIONS) {
       violations.add(what);
     }
   }
 
-  /** Messages sent, each counted once however often it was repeated. */
+  /** Returns the number of messages sent, excluding retries. */
   public int sent() {
     return sent.get();
   }
@@ -135,7 +137,7 @@ public final class Ledger {
     return acked.sum();
   }
 
-  /** Copies that the members of all rooms must get, senders' own included. */
+  /** Returns the number of expected deliveries to all room members, including the senders. */
   public long copiesDue() {
     return copiesDue.sum();
   }
@@ -144,17 +146,19 @@ public final class Ledger {
     return copiesDelivered.sum();
   }
 
-  /** Whether everything sent so far was acked and has reached everybody. */
+  /** Returns whether every sent message has been acked and delivered to all members. */
   public boolean settled() {
     return acked() == sent() && copiesDelivered() == copiesDue();
   }
 
-  /** How often the server refused, by code; each refusal was followed by a repeat or is a loss. */
+  /**
+   * Returns the rejection counts by error code. Each rejected message was either retried or lost.
+   */
   public Map<String, Long> refusals() {
     return sums(refusals);
   }
 
-  /** Reconnects, gaps that were closed by sync, repeats and closes, by name. */
+  /** Returns the counts of reconnects, gaps closed by sync, duplicates and closes, by name. */
   public Map<String, Long> events() {
     return sums(events);
   }
@@ -169,7 +173,7 @@ public final class Ledger {
     return violationCount.get();
   }
 
-  /** The first of them. */
+  /** Returns the first violations recorded. */
   List<String> violations() {
     return List.copyOf(violations);
   }

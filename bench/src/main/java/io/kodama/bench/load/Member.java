@@ -22,10 +22,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One user with one device: sends, repeats what was refused for the time being under the same id,
- * checks that each room comes in order and without a hole, closes holes by {@code sync}, and comes
- * back when its connection is lost. Everything runs on its socket's event loop unless said
- * otherwise.
+ * A simulated user with one device.
+ *
+ * <p>Sends messages, retries temporary rejections with the same ID, verifies that each room arrives
+ * in order without gaps, closes gaps with {@code sync}, and reconnects. Methods run on the socket's
+ * event loop unless noted otherwise.
  */
 public final class Member implements FrameListener {
 
@@ -33,7 +34,7 @@ public final class Member implements FrameListener {
   private static final int SYNC_LIMIT = 200;
   private static final long RETRY_MS = 50;
 
-  /** For history that is refused, or does not hold yet what was heard of. */
+  /** Backoff for a {@code sync} that is rejected or does not yet return an announced message. */
   private static final Backoff SYNC_AGAIN =
       new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
 
@@ -118,24 +119,28 @@ public final class Member implements FrameListener {
     return rooms;
   }
 
-  /** Whether it was welcomed and not lost since. Any thread. */
+  /** Returns whether the current connection has received {@code welcome}. Thread-safe. */
   public boolean online() {
     return online;
   }
 
-  /** When it was last welcomed, by {@link System#nanoTime}. Any thread. */
+  /** Returns the {@link System#nanoTime} of the last {@code welcome}. Thread-safe. */
   public long welcomedNanos() {
     return welcomedNanos;
   }
 
-  /** Up to which {@code seq} it has a room; exact once nothing is on its way. */
+  /**
+   * Returns the last contiguous {@code seq} received in a room. Exact once no messages are in
+   * flight.
+   */
   long position(Room room) {
     return cursors[indexOf(room)].position();
   }
 
   /**
-   * Connects and stays so: comes back, to the next gateway, when the connection is lost. Completes
-   * with the first welcome, or fails with the first attempt. Once; any thread.
+   * Connects, and reconnects to the next gateway whenever the connection is lost. The future
+   * completes on the first {@code welcome}, or fails if the first attempt fails. Call once, from
+   * any thread.
    */
   public CompletableFuture<Void> connect(List<URI> to) {
     gateways = to;
@@ -143,7 +148,7 @@ public final class Member implements FrameListener {
     return welcome;
   }
 
-  /** Ends the connection for good. Any thread. */
+  /** Disconnects permanently. Thread-safe. */
   public void leave() {
     leaving = true;
     LeanSocket open = socket;
@@ -152,7 +157,7 @@ public final class Member implements FrameListener {
     }
   }
 
-  /** Cuts the connection, as a train in a tunnel does; it comes back. Any thread. */
+  /** Drops the connection to simulate a network outage. The user then reconnects. Thread-safe. */
   public void drop() {
     LeanSocket open = socket;
     if (open != null) {
@@ -164,7 +169,7 @@ public final class Member implements FrameListener {
     sockets.connect(loop, gateways.get((number + attempts) % gateways.size()), from, this);
   }
 
-  /** The loop on which everything of this member happens, also after a reconnect. Any thread. */
+  /** Returns this user's event loop, which stays the same across reconnects. Thread-safe. */
   EventLoop loop() {
     return loop;
   }
@@ -178,10 +183,10 @@ public final class Member implements FrameListener {
   }
 
   /**
-   * Enters a message into the ledger and puts it into the socket's buffer; one that is due while
-   * the connection is away is sent by the repeat that follows {@code welcome}.
+   * Registers a message in the ledger and writes it to the socket's buffer. While disconnected, the
+   * message is sent after the next {@code welcome}.
    *
-   * @param dueNanos when it should be sent
+   * @param dueNanos the scheduled send time
    */
   void send(Room room, long dueNanos) {
     int message = ledger.enter(dueNanos, number, room);
@@ -199,7 +204,7 @@ public final class Member implements FrameListener {
     }
   }
 
-  /** Any other frame; nothing happens while the connection is away. */
+  /** Sends any other frame. Does nothing while disconnected. */
   public void say(ClientFrame frame) {
     LeanSocket open = socket;
     if (open != null && online) {
@@ -212,7 +217,7 @@ public final class Member implements FrameListener {
     }
   }
 
-  /** Moves its read marker of every room to what it has. Any thread. */
+  /** Moves the read marker of every room to the last message received. Thread-safe. */
   public void markRead() {
     loop.execute(
         () -> {
@@ -342,7 +347,7 @@ public final class Member implements FrameListener {
     syncing[index] = false;
     boolean moved = cursors[index].position() > before;
     fruitless[index] = moved ? 0 : fruitless[index];
-    // What came live while the page was on its way, and could not be taken, may be newer than it.
+    // A live message that arrived out of order during the request may be newer than this page.
     if (page.hasMore() || cursors[index].isBehind()) {
       if (moved) {
         sync(index);
@@ -377,7 +382,7 @@ public final class Member implements FrameListener {
     }
   }
 
-  /** A {@code sync} that was refused for now is asked again: nothing else would close the hole. */
+  /** Retries a temporarily rejected {@code sync}, because nothing else would close the gap. */
   private void syncAgain(ServerFrame.Refusal refusal) {
     int index = refusal.roomId() == null ? -1 : indexOf(refusal.roomId());
     if (index >= 0 && syncing[index]) {
@@ -386,7 +391,7 @@ public final class Member implements FrameListener {
     }
   }
 
-  /** Asks again, later each time in a row that it was of no use; meanwhile nothing else asks. */
+  /** Retries a {@code sync} with backoff. No other {@code sync} is sent for the room until then. */
   private void syncLater(int index, long atLeastMillis) {
     syncing[index] = true;
     LeanSocket asking = socket;

@@ -12,27 +12,27 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Open-model load: messages become due at random moments of a given mean rate (a Poisson process),
- * whatever the server does, each event loop for its own members. A message that leaves late counts
- * from the moment it was due.
+ * Generates open-model load: messages are scheduled by a Poisson process, regardless of how the
+ * server responds. Each event loop schedules its own users. Latency counts from the scheduled time,
+ * even if a message is sent late.
  */
 public final class Pacer {
 
-  /** Shortest time between two looks at the clock: what is due meanwhile leaves in one write. */
+  /** Minimum time between ticks. Messages that become due in between are sent in one write. */
   private static final long TICK_NANOS = 200_000;
 
-  /** Most messages that leave before the loop reads again. */
+  /** Maximum number of messages sent before the loop reads again. */
   private static final int SLICE = 1000;
 
   private Pacer() {}
 
-  /** What a member sends next: to which room. */
+  /** A sender and the room that it sends to. */
   private record Turn(Member member, Room room) {}
 
   /**
-   * Sends at a rate, all members in turn, each to its rooms in turn.
+   * Sends at the given rate, round-robin over all users and their rooms.
    *
-   * @return completes when the last message that was due has left
+   * @return a future that completes when the last scheduled message has been sent
    */
   public static CompletableFuture<Void> run(
       List<Member> members, double perSecond, double seconds, long seed) {
@@ -51,7 +51,7 @@ public final class Pacer {
     return CompletableFuture.allOf(loops.toArray(CompletableFuture[]::new));
   }
 
-  /** Sends that many messages, all due now. */
+  /** Sends a burst of messages, all scheduled for now. */
   public static CompletableFuture<Void> atOnce(List<Member> members, int messages) {
     long due = System.nanoTime();
     List<CompletableFuture<Void>> loops = new ArrayList<>();

@@ -14,17 +14,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The users and rooms of a run, made anew for it through {@code /admin}; immutable. */
+/** The users and rooms of a run, newly created through {@code /admin}. Immutable. */
 public record Population(List<Member> members, List<Room> rooms) {
 
-  /** Users and tokens in one call. */
+  /** Number of users or tokens created per request. */
   private static final int USERS = 2000;
 
   private static final int ROOMS = 500;
   private static final int ROOM_MEMBERS = 50_000;
   private static final Duration TOKENS_LAST = Duration.ofDays(2);
 
-  /** Connections from one loopback address; a server has no more than 28,000 ports for one. */
+  /** Connections per loopback source address. One address has at most 28,000 ports per server. */
   private static final int PER_ADDRESS = 10_000;
 
   public Population {
@@ -33,24 +33,24 @@ public record Population(List<Member> members, List<Room> rooms) {
   }
 
   /**
-   * What a population consists of.
+   * Describes the users and rooms to create.
    *
-   * @param name begins every user name: 1 to 20 of a-z 0-9 -
-   * @param users how many
-   * @param rooms the numbers of the members of each room, from 0
-   * @param contentChars length of every message
-   * @param firstAddress N of the first address 127.0.0.N to connect from, where the server is on
-   *     this machine, so that many addresses reach it; 0 for the system's choice
+   * @param name the user name prefix: 1 to 20 characters from a-z, 0-9 and -
+   * @param users the number of users
+   * @param rooms the zero-based member numbers of each room
+   * @param contentChars the length of every message
+   * @param firstAddress N of the first source address 127.0.0.N, to spread connections to a local
+   *     server over several addresses; 0 lets the system choose
    */
   public record Plan(
       String name, int users, List<int[]> rooms, int contentChars, int firstAddress) {
 
-    /** Pairs of users, each with a room of their own. */
+    /** Returns one room for each pair of users. */
     public static List<int[]> pairs(int users) {
       return IntStream.range(0, users / 2).mapToObj(i -> new int[] {2 * i, 2 * i + 1}).toList();
     }
 
-    /** One room with everybody in it. */
+    /** Returns one room that contains all users. */
     public static List<int[]> everybody(int users) {
       return List.of(IntStream.range(0, users).toArray());
     }
@@ -91,7 +91,7 @@ public record Population(List<Member> members, List<Room> rooms) {
     return "127.0.%d.%d".formatted(number / 256, number % 256);
   }
 
-  /** How many addresses that many connections come from. */
+  /** Returns the number of source addresses needed for that many connections. */
   public static int addresses(int users) {
     return (users + PER_ADDRESS - 1) / PER_ADDRESS;
   }

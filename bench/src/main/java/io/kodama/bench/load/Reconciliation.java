@@ -17,14 +17,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The account at the end of a run, by set and not by count: what was sent, what was acked, what the
- * history of each room holds, and what each member heard, must be the same messages at the same
- * places.
+ * The final consistency check of a run. It compares sets, not counts: the messages sent, acked,
+ * stored in each room's history and received by each member must be the same, at the same sequence
+ * numbers.
  *
- * @param history messages that the history holds, read page by page over HTTP
- * @param copiesDue copies that all members together should have
- * @param copiesDelivered copies that they have
- * @param problems the first of what is wrong; empty exactly when the account is in order
+ * @param history the number of stored messages, read page by page over HTTP
+ * @param copiesDue the number of expected deliveries to all members
+ * @param copiesDelivered the number of completed deliveries
+ * @param problems the first discrepancies found; empty if and only if the check passed
  */
 public record Reconciliation(
     long sent,
@@ -44,7 +44,7 @@ public record Reconciliation(
     return problems.isEmpty();
   }
 
-  /** The account of two parts of a run that have no room in common. */
+  /** Merges the results of two parts of a run that share no rooms. */
   public Reconciliation plus(Reconciliation other) {
     return new Reconciliation(
         sent + other.sent,
@@ -63,7 +63,9 @@ public record Reconciliation(
     return sums;
   }
 
-  /** Reads the whole history and compares; call it when nothing is on its way any more. */
+  /**
+   * Reads the whole history and compares it with the ledger. Call when no messages are in flight.
+   */
   public static Reconciliation of(Ledger ledger, Population population, KodamaApi api) {
     List<String> problems = new ArrayList<>(ledger.violations());
     if (ledger.violationCount() > problems.size()) {
@@ -101,8 +103,8 @@ public record Reconciliation(
   }
 
   /**
-   * A member's position is a set: it only grows by one, each step for the message that everybody
-   * else, and the history, has at that place.
+   * Checks each member's position. A position identifies the received set, because it advances by
+   * one for each message, and each message is checked against the other members and the history.
    */
   private static List<String> members(Population population) {
     List<String> problems = new ArrayList<>();

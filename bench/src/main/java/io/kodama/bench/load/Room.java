@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * One room, and which message of the run stands at which {@code seq} as the first member heard it;
- * everybody else must hear the same. Any thread.
+ * A room of the run. Records the message that was first received at each {@code seq}; all other
+ * members must receive the same. Thread-safe.
  */
 public final class Room {
 
@@ -48,7 +48,7 @@ public final class Room {
     sent.incrementAndGet();
   }
 
-  /** Messages that were sent to it, each counted once. */
+  /** Returns the number of messages sent to this room, excluding retries. */
   int sent() {
     return sent.get();
   }
@@ -57,7 +57,9 @@ public final class Room {
     return Arrays.equals(text, from, to, idBytes, 0, idBytes.length);
   }
 
-  /** Whether that message stands at that {@code seq}, as far as anybody heard. */
+  /**
+   * Records a message at a {@code seq}. Returns false if a different message was received there.
+   */
   synchronized boolean place(long seq, int message) {
     int at = Math.toIntExact(seq);
     if (at >= bySeq.length) {
@@ -71,7 +73,9 @@ public final class Room {
     return bySeq[at] == message + 1;
   }
 
-  /** The message at each {@code seq} from 1 on; -1 where nobody heard any. */
+  /**
+   * Returns the message number at each {@code seq}, starting at 1, or -1 where none was received.
+   */
   synchronized int[] order() {
     int[] order = new int[lastSeq];
     for (int i = 0; i < lastSeq; i++) {

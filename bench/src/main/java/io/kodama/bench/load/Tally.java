@@ -5,8 +5,8 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
- * The latencies of one step of a run, in microseconds, each counted from the moment the message was
- * due, not from the moment it left: a server that stalls the sender cannot hide it. Any thread.
+ * Records the latencies of one step, in microseconds. Latency counts from the scheduled send time
+ * rather than the actual one, which avoids coordinated omission. Thread-safe.
  */
 public final class Tally {
 
@@ -27,12 +27,14 @@ public final class Tally {
     return Math.clamp(nanos / 1000, 0, LONGEST_MICROS);
   }
 
-  /** From due to ack. */
+  /** Returns the latencies from the scheduled time to the ack. */
   public Histogram acks() {
     return acks;
   }
 
-  /** From due to each member but the sender. */
+  /**
+   * Returns the latencies from the scheduled time to delivery, for each member except the sender.
+   */
   public Histogram deliveries() {
     return deliveries;
   }

@@ -1,6 +1,6 @@
 /**
- * Who talks to whom, when a message is due, and the ledger in which every message is accounted for
- * until the run is reconciled.
+ * Simulated users and rooms, message scheduling, and the ledger that tracks every message until the
+ * run is reconciled.
  */
 @NullMarked
 package io.kodama.bench.load;

@@ -3,10 +3,12 @@ package io.kodama.bench.report;
 import io.kodama.bench.report.Chart.Point;
 import java.util.List;
 
-/** What a {@link Drawing} is put on; in its units, the origin at the top left. */
+/**
+ * The rendering target of a {@link Drawing}. Uses its coordinates, with the origin at the top left.
+ */
 interface Canvas {
 
-  /** Which side of a text its place is. */
+  /** The horizontal alignment of text relative to its position. */
   enum Anchor {
     START,
     MIDDLE,
@@ -14,11 +16,11 @@ interface Canvas {
   }
 
   /**
-   * How a series is drawn.
+   * The line style of a series.
    *
-   * @param colour as {@code #rrggbb}
-   * @param dash lengths of strokes and gaps, so that a copy without colours can be read; empty for
-   *     a solid line
+   * @param colour the color as {@code #rrggbb}
+   * @param dash the dash and gap lengths, which keep series distinct in grayscale; empty for a
+   *     solid line
    */
   record Pen(String colour, List<Integer> dash) {
     public Pen {
@@ -26,16 +28,16 @@ interface Canvas {
     }
   }
 
-  /** A thin line of the grid. */
+  /** Draws a thin grid line. */
   void grid(double x1, double y1, double x2, double y2);
 
   void line(List<Point> points, Pen pen);
 
   void dot(double x, double y, Pen pen);
 
-  /** Text on one line; {@code y} is its base. */
+  /** Draws one line of text with its baseline at {@code y}. */
   void text(double x, double y, Anchor anchor, String text);
 
-  /** How wide a text is, or a little less than that. */
+  /** Returns the width of the text, or a slightly lower estimate. */
   double width(String text);
 }

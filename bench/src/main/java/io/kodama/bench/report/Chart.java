@@ -3,9 +3,9 @@ package io.kodama.bench.report;
 import java.util.List;
 
 /**
- * Lines over a common x.
+ * A line chart whose series share the x axis.
  *
- * @param logY whether y is drawn in powers of ten
+ * @param logY whether the y axis is logarithmic
  */
 public record Chart(String title, String xLabel, String yLabel, boolean logY, List<Series> series) {
 
@@ -13,7 +13,7 @@ public record Chart(String title, String xLabel, String yLabel, boolean logY, Li
     series = List.copyOf(series);
   }
 
-  /** One line, its points ascending by x. */
+  /** One line, with its points sorted by x. */
   public record Series(String name, List<Point> points) {
     public Series {
       points = List.copyOf(points);

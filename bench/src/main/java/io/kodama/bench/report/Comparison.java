@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Two results side by side: every figure that the first one has. */
+/** Compares two results on every metric of the first. */
 public record Comparison(Result before, Result after) {
 
-  /** As text in columns. */
+  /** Returns the comparison as a plain text table. */
   public String text() {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("", "A", "B", "B/A", ""));

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where everything of a chart stands. The proportions of letters to width are those of a telephone:
- * what is 560 wide here is some 350 points there.
+ * Lays out a chart. Text is sized for a phone screen, where the width of 560 units is about 350
+ * points.
  */
 final class Drawing {
 
@@ -55,7 +55,7 @@ final class Drawing {
                 .orElse(0);
   }
 
-  /** Puts a chart on a canvas that is {@link #WIDTH} by {@link #HEIGHT}. */
+  /** Draws a chart on a canvas of {@link #WIDTH} by {@link #HEIGHT}. */
   static void draw(Chart chart, Canvas canvas) {
     new Drawing(chart, canvas).draw();
   }
@@ -77,7 +77,7 @@ final class Drawing {
     }
   }
 
-  /** Around a place, but never over the edge. */
+  /** Draws text centered on a position, shifted if needed to stay inside the canvas. */
   private void middle(double x, double y, String text) {
     double half = canvas.width(text) / 2 + 2;
     canvas.text(Math.clamp(x, half, Math.max(half, WIDTH - half)), y, Anchor.MIDDLE, text);
@@ -104,7 +104,7 @@ final class Drawing {
     }
   }
 
-  /** From the right edge inward, so that it keeps clear of what y is called. */
+  /** Lays out the legend from the right edge, to avoid the y axis label. */
   private void legend() {
     List<Series> series = chart.series();
     double x = WIDTH - RIGHT;

@@ -1,10 +1,10 @@
 package io.kodama.bench.report;
 
 /**
- * One number that a run is judged by.
+ * A headline metric of a run.
  *
- * @param name stable, by which two results are compared
- * @param higherIsBetter which way is forward
+ * @param name a stable key for comparing results
+ * @param higherIsBetter whether a higher value is an improvement
  */
 public record Figure(String name, String label, double value, String unit, boolean higherIsBetter) {
 
@@ -16,7 +16,7 @@ public record Figure(String name, String label, double value, String unit, boole
     return new Figure(name, label, value, unit, false);
   }
 
-  /** The value with as many digits as it deserves, and its unit. */
+  /** Returns the rounded value with its unit. */
   public String text() {
     return Numbers.text(value) + (unit.isEmpty() ? "" : " " + unit);
   }

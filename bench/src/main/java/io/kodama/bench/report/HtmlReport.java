@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A result as one page that needs nothing else: no script, no request, light, dark and on paper.
+ * Renders a result as a self-contained HTML page without scripts or external resources. Supports
+ * light, dark and print styles.
  */
 final class HtmlReport {
 

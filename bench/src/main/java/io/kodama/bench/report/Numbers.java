@@ -2,12 +2,12 @@ package io.kodama.bench.report;
 
 import java.util.Locale;
 
-/** How numbers are written: three digits, thousands apart. */
+/** Formats numbers with three significant digits and thousands separators. */
 public final class Numbers {
 
   private Numbers() {}
 
-  /** A count, in full. */
+  /** Formats a count without rounding. */
   public static String text(long count) {
     return String.format(Locale.ROOT, "%,d", count);
   }

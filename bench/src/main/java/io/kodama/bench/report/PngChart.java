@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Locale;
 import javax.imageio.ImageIO;
 
-/** A chart as a picture with its title, dark on white, for a page of text or for paper. */
+/** Renders a chart and its title as a dark-on-white PNG image, for documents and print. */
 final class PngChart implements Canvas {
 
-  /** Pixels for each unit of the drawing. */
+  /** Pixels per chart unit. */
   private static final int SHARPNESS = 3;
 
   private static final int TITLE = 34;
@@ -39,7 +39,7 @@ final class PngChart implements Canvas {
     graphics.setRenderingHint(RenderingHints.KEY_STROKE_CONTROL, RenderingHints.VALUE_STROKE_PURE);
   }
 
-  /** Writes each chart to a file that is named after its title. */
+  /** Writes each chart to a file named after its title. */
   static void write(List<Chart> charts, Path folder) throws IOException {
     for (Chart chart : charts) {
       ImageIO.write(picture(chart), "png", folder.resolve(fileName(chart)).toFile());

@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All there is to say about a run.
+ * The complete result of a run.
  *
- * @param held whether the reconciliation held and nothing else went wrong
- * @param startedAt RFC 3339
- * @param notes what a reader must know to read the figures rightly
+ * @param held whether reconciliation passed and no other problem occurred
+ * @param startedAt the start time in RFC 3339 format
+ * @param notes information needed to interpret the metrics
  */
 public record Result(
     String scenario,
@@ -50,7 +50,7 @@ public record Result(
     return figures.stream().filter(figure -> figure.name().equals(name)).findFirst();
   }
 
-  /** The whole result in one line. */
+  /** Returns a one-line summary. */
   public String line() {
     StringBuilder line = new StringBuilder(scenario).append(' ').append(target).append(':');
     figures.forEach(
@@ -69,16 +69,17 @@ public record Result(
     }
   }
 
-  /** Reads what was written, from {@code result.json} or from the folder that holds it. */
+  /** Reads a result from {@code result.json} or from the directory that contains it. */
   public static Result read(Path place) throws IOException {
     Path file = Files.isDirectory(place) ? place.resolve("result.json") : place;
     return JSON.readValue(file.toFile(), Result.class);
   }
 
   /**
-   * Writes {@code result.json}, {@code report.html} and a picture of each chart.
+   * Writes {@code result.json}, {@code report.html} and a PNG image of each chart.
    *
-   * @return why there are no pictures: a JDK without fonts draws none; empty when there are
+   * @return the reason if the images could not be rendered, such as a JDK without fonts; otherwise
+   *     empty
    */
   public Optional<String> write(Path folder) throws IOException {
     Files.createDirectories(folder);

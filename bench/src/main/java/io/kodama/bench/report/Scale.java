@@ -4,10 +4,10 @@ import io.kodama.bench.report.Chart.Point;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The range of y, even from zero or in powers of ten, and where it is marked. */
+/** The range and ticks of the y axis, either linear from zero or logarithmic. */
 record Scale(boolean log, double min, double max) {
 
-  /** Up to so many powers of ten, what lies between them is marked too. */
+  /** Up to this many decades, intermediate ticks are added. */
   private static final double FEW_DECADES = 2.01;
 
   static Scale of(List<Point> points, boolean log) {
@@ -21,7 +21,7 @@ record Scale(boolean log, double min, double max) {
     return new Scale(true, min, Math.pow(10, Math.ceil(Math.log10(Math.max(min * 10, highest)))));
   }
 
-  /** How far up it stands, 0 to 1. */
+  /** Returns the relative height of a value, from 0 to 1. */
   double share(double y) {
     return log ? Math.log(Math.max(min, y) / min) / Math.log(max / min) : (y - min) / (max - min);
   }
@@ -42,7 +42,7 @@ record Scale(boolean log, double min, double max) {
     return ticks;
   }
 
-  /** From 0 in steps of 1, 2 or 5 times a power of ten. */
+  /** Returns ticks from 0 in steps of 1, 2 or 5 times a power of ten. */
   static List<Double> even(double max, int about) {
     double raw = max / about;
     double power = Math.pow(10, Math.floor(Math.log10(raw)));

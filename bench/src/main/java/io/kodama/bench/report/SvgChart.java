@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** A chart as inline SVG: no script, no font of its own, sharp on a phone and on paper. */
+/** Renders a chart as inline SVG without scripts or embedded fonts. */
 final class SvgChart implements Canvas {
 
-  /** Of the widest of the usual system fonts, in parts of its size. */
+  /** Character width of the widest common system font, as a fraction of the font size. */
   private static final double LETTER = 0.58;
 
   private final Chart chart;

@@ -2,7 +2,7 @@ package io.kodama.bench.report;
 
 import java.util.List;
 
-/** Rows of text under columns. */
+/** A text table in a report. */
 public record Table(String title, List<String> columns, List<List<String>> rows) {
   public Table {
     columns = List.copyOf(columns);

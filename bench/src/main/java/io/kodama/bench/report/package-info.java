@@ -1,4 +1,4 @@
-/** Results as values, as result.json, as a page with charts, and side by side. */
+/** Benchmark results and their output: result.json, an HTML report with charts, and comparisons. */
 @NullMarked
 package io.kodama.bench.report;
 

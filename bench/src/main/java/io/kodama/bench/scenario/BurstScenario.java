@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Far more messages than the server can take, all due in the same moment: each is acked, or told
- * {@code busy} and repeated, and the time until the last one stands with its recipient is taken.
+ * Sends a burst far above the server's capacity and measures the time until the last message is
+ * delivered. Each message is either acked, or rejected with {@code busy} and retried.
  */
 public final class BurstScenario implements Scenario {
 
@@ -19,7 +19,7 @@ public final class BurstScenario implements Scenario {
   private static final int MESSAGES = 100_000;
   private static final double WARM_UP_RATE = 3000;
 
-  /** A burst of this size is worth two seconds of warming up, unless told otherwise. */
+  /** By default, the warm-up lasts two seconds per this many messages in the burst. */
   private static final int WARM_UP_MESSAGES = 10_000;
 
   @Override

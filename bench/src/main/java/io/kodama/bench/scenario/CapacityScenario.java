@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Climbs in short steps until the server no longer delivers what is sent, or its p99 passes a
- * second; then holds the highest rate that went well for longer, and steps down until one holds.
+ * Finds the highest sustainable message rate.
+ *
+ * <p>Ramps up in short steps until delivery falls behind or p99 exceeds one second. Then runs the
+ * best rate for longer, and lowers it until a run passes.
  */
 public final class CapacityScenario implements Scenario {
 
@@ -25,7 +27,10 @@ public final class CapacityScenario implements Scenario {
   private static final int MOST_HOLDS = 6;
   private static final double LONGEST_P99_MS = 1000;
 
-  /** A step's rest must be delivered in this time, or the server was falling behind. */
+  /**
+   * Messages still in flight after a step must be delivered in this time, or the server was falling
+   * behind.
+   */
   private static final Duration REST = Duration.ofSeconds(2);
 
   @Override
@@ -35,7 +40,7 @@ public final class CapacityScenario implements Scenario {
     run.populate(users, Population.Plan.pairs(users));
     run.connectAll();
     double climbSeconds = Math.clamp(hold / 5.0, 1, 5);
-    // Compilers settle on the load that they see.
+    // Warm up at a realistic rate, because the JIT optimizes for the load that it observes.
     List<Integer> rates = run.options().rates();
     String warmUp = run.warmUp(rates.isEmpty() ? WARM_UP_RATE : rates.getFirst(), hold);
     List<Step> climb = steps(run, climbSeconds);
@@ -54,7 +59,7 @@ public final class CapacityScenario implements Scenario {
     return outcome(climb, holds, hold, account, warmUp);
   }
 
-  /** The highest rate that goes well for so long; 0 when none does. */
+  /** Returns the highest rate sustained for the given time, or 0 if there is none. */
   static double climb(Run run, double seconds) {
     return best(steps(run, seconds));
   }
@@ -88,7 +93,7 @@ public final class CapacityScenario implements Scenario {
                 step.generatorCores(),
                 step.serverCores(),
                 good(step) ? "held" : "not held"));
-    run.settle(); // before the next step, so that none pays for another
+    run.settle(); // drain first, so that the backlog does not affect the next step
     return step;
   }
 

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 
-/** How soon edits reach everybody who is online, while others send: pairs of users, as usual. */
+/** Measures the latency of edits to all online members while pairs of users send messages. */
 public final class ChangesScenario implements Scenario {
 
   private static final int RATE = 5_000;

@@ -13,9 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Many authenticated connections that do nothing: how fast they come, what each costs the processes
- * that hold them, and whether all of them still hear a message; then how fast as many come to a
- * server that has seen some. More of them than a process may open files are held by several.
+ * Opens many idle authenticated connections. Measures the connect rate and the server memory per
+ * connection, and verifies that all connections receive a message. Then measures the connect rate
+ * again on the warm server.
+ *
+ * <p>Uses several generator processes if the connections exceed the open file limit.
  */
 public final class ConnectionsScenario implements Scenario {
 
@@ -43,7 +45,7 @@ public final class ConnectionsScenario implements Scenario {
     return crowd;
   }
 
-  /** How it went when all connected at once. */
+  /** The result of connecting all users at once. */
   private record Connecting(int users, int failed, double seconds) {
     double rate() {
       return users / seconds;
@@ -129,7 +131,7 @@ public final class ConnectionsScenario implements Scenario {
     return told.deliveries().getValueAtPercentile(99) / 1000.0;
   }
 
-  /** Of the processes that hold the connections, and of no other. */
+  /** Returns the resident memory of only those processes that hold connections. */
   private static List<Long> memory(Target target) {
     return target.connectionHolders().stream().map(Target::residentBytes).toList();
   }

@@ -6,44 +6,45 @@ import java.util.function.IntConsumer;
 import org.HdrHistogram.Histogram;
 
 /**
- * Many members who are only there: held by this process, by one of its children, or by several.
- * Rooms lie within one process, so that sender and recipients share a clock. All calls block and
- * come from one thread.
+ * A group of idle users, connected from this process or from one or more child processes.
+ *
+ * <p>A room never spans processes, so its sender and recipients share a clock. All methods block
+ * and are called from one thread.
  */
 interface Crowd extends AutoCloseable {
 
-  /** Makes users and rooms; nobody connects yet. */
+  /** Creates the users and rooms without connecting. */
   void populate();
 
   /**
-   * Connects all, as fast as the server takes them.
+   * Connects all users as fast as the server accepts them.
    *
-   * @param connected hears now and then how many are through; any thread
-   * @return how many were not welcomed
+   * @param connected called periodically, from any thread, with the number of finished attempts
+   * @return the number of users that did not receive {@code welcome}
    */
   int connect(IntConsumer connected);
 
-  /** How many are online now. */
+  /** Returns the number of users currently online. */
   int online();
 
-  /** Sends one message to every room and waits until everybody has it. */
+  /** Sends one message to every room and waits until all members have received it. */
   Told tell();
 
-  /** The account of all that was sent. */
+  /** Reconciles all sent messages. */
   Reconciliation reconcile();
 
-  /** Processes that hold members, besides this one. */
+  /** Returns the IDs of the child processes that hold connections. */
   List<Long> pids();
 
-  /** Lets everybody leave. */
+  /** Disconnects all users. */
   @Override
   void close();
 
   /**
-   * What became of the messages.
+   * The result of a broadcast.
    *
-   * @param settled whether everybody got them
-   * @param deliveries from due to delivered, in microseconds
+   * @param settled whether all members received their message
+   * @param deliveries the latencies from the scheduled time to delivery, in microseconds
    */
   record Told(boolean settled, Histogram deliveries) {}
 }

@@ -9,9 +9,11 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /**
- * The far end of a {@link ProcessCrowd}: does what the lines on its input ask for, one after the
- * other, and answers on its output. The end of the input is the end of whoever started it, however
- * that came, and so of this process, whatever it is doing: nothing is left behind.
+ * The child process side of a {@link ProcessCrowd}. Executes commands from its input in order and
+ * writes the responses to its output.
+ *
+ * <p>End of input means that the parent has exited. This process then exits immediately, so that it
+ * is never orphaned.
  */
 public final class CrowdHost {
 
@@ -22,7 +24,7 @@ public final class CrowdHost {
   private final BlockingQueue<String> calls = new LinkedBlockingQueue<>();
 
   /**
-   * @param end called when the input ends, on a thread of its own
+   * @param end called on a dedicated thread at end of input
    */
   public CrowdHost(LocalCrowd crowd, BufferedReader in, PrintStream out, Runnable end) {
     this.crowd = crowd;
@@ -31,7 +33,7 @@ public final class CrowdHost {
     this.end = end;
   }
 
-  /** Serves until it is interrupted. */
+  /** Serves commands until interrupted. */
   public void serve() {
     Thread.ofPlatform().daemon().name("parent").start(this::listen);
     try {
@@ -49,7 +51,7 @@ public final class CrowdHost {
         calls.add(line);
       }
     } catch (IOException e) {
-      // as good as its end
+      // Treated as end of input.
     }
     end.run();
   }

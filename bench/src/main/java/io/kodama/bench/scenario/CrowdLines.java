@@ -11,13 +11,14 @@ import java.util.zip.DataFormatException;
 import org.HdrHistogram.Histogram;
 
 /**
- * The lines that two processes speak about a crowd: a call is one word, and each is answered with
- * one line, the last of them with {@code done} and what the call returns. Before it may come any
- * number of {@code connected N}; instead of it, {@code failed} with a sentence.
+ * The line protocol between the load generator and its child processes.
+ *
+ * <p>A command is one word. The response is any number of {@code connected N} lines, followed by
+ * {@code done} with the result or by {@code failed} with an error message.
  */
 final class CrowdLines {
 
-  /** What can be asked for, in small letters on the line. */
+  /** The commands, sent in lower case. */
   enum Call {
     POPULATE,
     CONNECT,

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * What a process that holds a part of the crowd must know; the first line that it reads.
+ * The configuration of a child generator process, sent as the first line of its input.
  *
- * @param firstAddress N of the first address 127.0.0.N that is for it alone
+ * @param firstAddress N of the first source address 127.0.0.N reserved for this process
  */
 public record CrowdPlan(
     URI api,
@@ -27,7 +27,7 @@ public record CrowdPlan(
     gateways = List.copyOf(gateways);
   }
 
-  /** Reads the line. */
+  /** Parses the configuration from a JSON line. */
   public static CrowdPlan parse(String line) throws JsonProcessingException {
     return JSON.readValue(line, CrowdPlan.class);
   }
@@ -40,7 +40,7 @@ public record CrowdPlan(
     }
   }
 
-  /** The run that carries it out in this process, silently. */
+  /** Returns a run for this configuration that reports no progress. */
   public Run run() {
     Options options =
         new Options(
@@ -56,7 +56,7 @@ public record CrowdPlan(
     return new Run(Target.at(api, gateways, apiKey), options, line -> {}, firstAddress);
   }
 
-  /** The key is a secret. */
+  /** Omits the API key. */
   @Override
   public String toString() {
     return users + " users from 127.0.0." + firstAddress + " at " + gateways;

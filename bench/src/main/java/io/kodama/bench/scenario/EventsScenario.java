@@ -24,9 +24,11 @@ import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /**
- * Live events: one room that everybody watches, then as many rooms as clients with ten in each;
- * then the same of other servers where they are installed, with the same clients and payload, and
- * what a bare loop does. At the end messages alone and beside events.
+ * Measures live events in one room that all clients watch, then in one room per client with ten
+ * watchers each.
+ *
+ * <p>Repeats both with the same clients and payload against the installed reference servers and the
+ * baseline server. Finally measures message latency with and without concurrent events.
  */
 public final class EventsScenario implements Scenario {
 
@@ -35,7 +37,7 @@ public final class EventsScenario implements Scenario {
   private static final int SINGLES = 100;
   private static final int SMALL = 10;
 
-  /** Events on their way in a flood, by how many rooms there are. */
+  /** Maximum events in flight during a throughput run, for one room and for many rooms. */
   private static final int ONE_WINDOW = 40;
 
   private static final int MANY_WINDOW = 10_000;
@@ -52,7 +54,10 @@ public final class EventsScenario implements Scenario {
           "small rooms: deliveries/s",
           "lost");
 
-  /** Reading a copy costs as much as writing it: with fewer loops the generator is measured. */
+  /**
+   * Uses all cores: reading a delivery costs as much as writing it, so fewer loops would make the
+   * generator the bottleneck.
+   */
   @Override
   public int threads(int cores) {
     return cores;
@@ -167,7 +172,7 @@ public final class EventsScenario implements Scenario {
         run.rooms().stream().map(Room::id).toList());
   }
 
-  /** The members of each room: those who watch it. */
+  /** Returns the members of each room, which are its watchers. */
   private static List<int[]> members(Shape shape) {
     return IntStream.range(0, shape.rooms())
         .mapToObj(
@@ -178,7 +183,7 @@ public final class EventsScenario implements Scenario {
         .toList();
   }
 
-  /** By how many milliseconds the p95 of messages grows while events go out. */
+  /** Returns the increase in p95 message latency under live event load, in milliseconds. */
   private static double beside(Run run, Shape shape, int seconds, List<String> problems) {
     try (LiveCrowd crowd = kodama(run, shape);
         ExecutorService other = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -188,7 +193,7 @@ public final class EventsScenario implements Scenario {
           time ->
               CompletableFuture.supplyAsync(
                   () -> crowd.flood(MANY_WINDOW, BESIDE_EVENTS, time), other);
-      // Both together: code that was compiled for one of them alone is compiled anew.
+      // Warm up both loads together: the JIT would recompile code that was optimized for only one.
       CompletableFuture<Flood> warming = events.apply(run.warmUpSeconds(seconds));
       run.warmUp(RATE, seconds);
       warming.join();

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /**
- * One room with everybody in it, all online: how long one message takes to the last member, one
- * message at a time; then how many copies a second come out when many messages are due at once.
+ * Measures fan-out in one room with all users online: first the latency of single messages to the
+ * last member, then deliveries per second in a burst.
  */
 public final class FanoutScenario implements Scenario {
 
@@ -23,12 +23,15 @@ public final class FanoutScenario implements Scenario {
   private static final int SINGLES = 100;
   private static final int WARM_UPS = 3;
 
-  /** A room of this size is worth a second of warming up, unless told otherwise. */
+  /** By default, the warm-up time grows in proportion to the room size divided by this number. */
   private static final int WARM_UP_USERS = 500;
 
   private static final int COPIES = 1_000_000;
 
-  /** Reading a copy costs as much as writing it: with fewer loops the generator is measured. */
+  /**
+   * Uses all cores: reading a delivery costs as much as writing it, so fewer loops would make the
+   * generator the bottleneck.
+   */
   @Override
   public int threads(int cores) {
     return cores;

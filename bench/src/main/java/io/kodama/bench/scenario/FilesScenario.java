@@ -16,8 +16,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * A hundred files at once, down and up: at a steady rate beside messages, whose latency is compared
- * with that without them, and as fast as they go.
+ * Measures 100 concurrent file downloads and uploads: at a fixed rate alongside messages, to
+ * measure the effect on message latency, and then unthrottled.
  */
 public final class FilesScenario implements Scenario {
 
@@ -83,8 +83,8 @@ public final class FilesScenario implements Scenario {
   }
 
   /**
-   * Sending takes ten times as much code as reading, and that compiles for seconds. No message is
-   * sent meanwhile, so what memory the server takes is for files.
+   * Warms up uploads longer, because they run ten times as much code as downloads and take seconds
+   * to compile. No messages are sent, so the memory growth is due to files only.
    */
   private static void warmUp(Run run, Transfers transfers, int seconds) {
     run.say("files, before anything that counts");
@@ -92,7 +92,7 @@ public final class FilesScenario implements Scenario {
     transfers.run(Kind.DOWN, AT_ONCE, DOWN, Math.max(1, seconds / 4.0));
   }
 
-  /** Code that was compiled for messages or for files alone is compiled anew when both come. */
+  /** Warms up both loads together: the JIT would recompile code that was optimized for only one. */
   private static void warmUpTogether(Run run, Transfers transfers, int rate, int seconds) {
     try (ExecutorService other = Executors.newVirtualThreadPerTaskExecutor()) {
       other.execute(
@@ -108,7 +108,7 @@ public final class FilesScenario implements Scenario {
     return kind.name().toLowerCase(Locale.ROOT);
   }
 
-  /** Messages at the same rate as without, and files at theirs. */
+  /** Runs transfers at the given byte rate while sending messages at the baseline rate. */
   private static void beside(
       Run run,
       Transfers transfers,
@@ -132,7 +132,7 @@ public final class FilesScenario implements Scenario {
     }
   }
 
-  /** What comes of a run, in the order in which it is found. */
+  /** Collects the results of a run in the order of measurement. */
   private static final class Findings {
 
     private final List<Figure> figures = new ArrayList<>();

@@ -24,8 +24,9 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pages of fifty out of a room with a long past, at random places and at its end, one after the
- * other over HTTP. The past is written straight into the store of a server that the tool started.
+ * Measures sequential HTTP reads of 50-message history pages from a large room, at random positions
+ * and at the newest end. The history is bulk-loaded into the database of a server that the tool
+ * started.
  */
 public final class HistoryScenario implements Scenario {
 
@@ -56,12 +57,18 @@ public final class HistoryScenario implements Scenario {
     return measure(run, history, database, fillSeconds, moved);
   }
 
-  /** What is moved is changed before, so only the beginning of the room is. */
+  /**
+   * Returns how many messages are changed before a migration. Only the start of the room is
+   * changed.
+   */
   private static long changedAndMoved(LongHistory history) {
     return Math.min(MOST_CHANGED_AND_MOVED, history.largeRoomMessages() / 2);
   }
 
-  /** Somewhere after one {@code seq} and up to another, with a whole page before it. */
+  /**
+   * Returns a supplier of random positions in the given {@code seq} range, each preceded by a full
+   * page.
+   */
   private static Supplier<@Nullable Long> places(SplittableRandom random, long after, long upTo) {
     return () -> random.nextLong(Math.min(after + PAGE, upTo), upTo + 1) + 1;
   }
@@ -100,7 +107,7 @@ public final class HistoryScenario implements Scenario {
   }
 
   /**
-   * @param moved what is known of a move
+   * @param moved the migration metric, or empty if history was not migrated
    */
   private Outcome measure(
       Run run, LongHistory history, Database database, double fillSeconds, List<Figure> moved) {

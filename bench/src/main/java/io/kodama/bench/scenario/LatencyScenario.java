@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** Percentiles over a ladder of rates: pairs of users, each pair in a room of its own. */
+/** Measures latency percentiles at increasing rates, with one room for each pair of users. */
 public final class LatencyScenario implements Scenario {
 
   private static final List<Integer> RATES = List.of(100, 300, 600, 1200, 2400);

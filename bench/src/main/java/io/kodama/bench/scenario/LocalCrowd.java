@@ -10,7 +10,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A crowd in this process: everybody is in one room of a hundred. */
+/** A user group in this process. Each user is in one room of 100 members. */
 public final class LocalCrowd implements Crowd {
 
   private static final int ROOM = 100;
@@ -18,7 +18,7 @@ public final class LocalCrowd implements Crowd {
   private final Run run;
   private final int users;
 
-  /** The crowd is all that is done with the run; closing the run lets it leave. */
+  /** Creates a group with exclusive use of the run. Closing the run disconnects the group. */
   public LocalCrowd(Run run, int users) {
     this.run = run;
     this.users = users;

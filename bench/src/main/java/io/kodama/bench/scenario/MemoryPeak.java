@@ -3,7 +3,7 @@ package io.kodama.bench.scenario;
 import io.kodama.bench.target.Target;
 import java.time.Duration;
 
-/** How much memory the server's processes take at most, while this is open. */
+/** Samples the peak resident memory of the server's processes until closed. */
 final class MemoryPeak implements AutoCloseable {
 
   private static final Duration PERIOD = Duration.ofMillis(100);
@@ -27,11 +27,11 @@ final class MemoryPeak implements AutoCloseable {
         Thread.sleep(PERIOD);
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // it was closed
+      Thread.currentThread().interrupt(); // interrupted by close()
     }
   }
 
-  /** Beyond what it was at the beginning. */
+  /** Returns the peak increase over the initial value, in megabytes. */
   double megabytes() {
     return (most - before) / 1e6;
   }

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * What was asked for; absent values are the scenario's own choice.
+ * Command-line options for a scenario. Absent values use the scenario's defaults.
  *
- * @param rates messages a second, ascending; empty for the scenario's own
- * @param warmUp seconds of load before anything is measured
- * @param contentChars length of each message, ASCII
- * @param threads event loops of the generator
- * @param processes how many share the connections, where a scenario can share them
- * @param oneRoom whether one room has all of a long past
+ * @param rates messages per second in ascending order, or empty for the defaults
+ * @param warmUp seconds of load before measurement starts
+ * @param contentChars the length of each message, in ASCII characters
+ * @param threads the number of generator event loops
+ * @param processes the number of generator processes, for scenarios that support several
+ * @param oneRoom whether the whole history goes into one room
  */
 public record Options(
     OptionalInt users,

@@ -7,11 +7,11 @@ import io.kodama.bench.report.Table;
 import java.util.List;
 
 /**
- * What a scenario found.
+ * The measurements of a scenario.
  *
- * @param problems what went wrong besides the account; a run holds when there are none and the
- *     account is in order
- * @param notes what a reader of this scenario's figures must know
+ * @param problems failures other than reconciliation errors; a run passes if there are none and
+ *     reconciliation passed
+ * @param notes information needed to interpret the metrics
  */
 public record Outcome(
     List<Figure> figures,

@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Four times as many messages as the server can take, for a minute. A server that takes them all in
- * answers everybody too late, does work twice, and delivers less than it could; one that refuses
- * what it cannot take goes on as before, and is itself again as soon as it is over.
+ * Offers four times the server's capacity for a minute and measures goodput and recovery.
+ *
+ * <p>A server that accepts everything responds late, repeats work and delivers less than it could.
+ * A server that sheds load keeps its throughput and recovers as soon as the overload ends.
  */
 public final class OverloadScenario implements Scenario {
 
@@ -22,7 +23,7 @@ public final class OverloadScenario implements Scenario {
   private static final double CLIMB_SECONDS = 3;
   private static final double LEAST_GOODPUT = 0.8;
 
-  /** Each message goes to both of a pair. */
+  /** Each message is delivered to both users of a pair. */
   private static final int COPIES = 2;
 
   @Override

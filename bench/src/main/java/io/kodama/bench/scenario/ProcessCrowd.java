@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 
-/** A crowd that a child process holds, spoken to by lines; see {@link CrowdLines}. */
+/** A user group in a child process, controlled through {@link CrowdLines}. */
 final class ProcessCrowd implements Crowd {
 
   private static final String MAIN_CLASS = "io.kodama.bench.Main";
@@ -22,7 +22,7 @@ final class ProcessCrowd implements Crowd {
           "-Xmx1g",
           "-XX:+UseSerialGC",
           "-XX:+UseCompactObjectHeaders",
-          "-XX:TieredStopAtLevel=1", // it lives for seconds, and compiles while others work
+          "-XX:TieredStopAtLevel=1", // short-lived, so keep JIT compilation cheap
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");
 
@@ -36,7 +36,7 @@ final class ProcessCrowd implements Crowd {
     this.out = process.outputWriter(StandardCharsets.UTF_8);
   }
 
-  /** Starts the child; what it has to complain of goes to standard error. */
+  /** Starts the child process, which inherits standard error. */
   static ProcessCrowd start(CrowdPlan plan) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

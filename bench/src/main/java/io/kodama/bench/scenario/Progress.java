@@ -1,9 +1,9 @@
 package io.kodama.bench.scenario;
 
-/** Says how far a run is, to whoever watches. Any thread. */
+/** Reports the progress of a run. Thread-safe. */
 @FunctionalInterface
 public interface Progress {
 
-  /** One line that replaces the last one of its kind on a terminal. */
+  /** Reports one line. On a terminal, it replaces the previous line. */
   void say(String line);
 }

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Looks every 200 ms at the server's queues and at what is still on its way, on its own thread. */
+/**
+ * Samples the server's queue lengths and the outstanding deliveries every 200 ms, on a dedicated
+ * thread.
+ */
 final class QueueSampler implements AutoCloseable {
 
   static final Duration EVERY = Duration.ofMillis(200);
@@ -43,7 +46,7 @@ final class QueueSampler implements AutoCloseable {
     }
   }
 
-  /** Ends the sampling; the series are complete after it. */
+  /** Stops sampling. The series are complete when this method returns. */
   @Override
   public void close() {
     ended.countDown();
@@ -54,7 +57,7 @@ final class QueueSampler implements AutoCloseable {
     }
   }
 
-  /** The longest queue that was seen. */
+  /** Returns the largest queue length sampled. */
   double longest() {
     return samples.stream().mapToDouble(Sample::queue).max().orElse(0);
   }

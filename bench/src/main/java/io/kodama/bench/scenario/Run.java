@@ -25,8 +25,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
 
 /**
- * What every scenario is made of: a population, its connections, steps of load, and the account at
- * the end. One thread drives it.
+ * The operations shared by all scenarios: creating users, connecting them, running load steps and
+ * reconciling at the end. Call from one thread.
  */
 public final class Run implements AutoCloseable {
 
@@ -35,13 +35,16 @@ public final class Run implements AutoCloseable {
 
   private static final int LONGEST_WARM_UP = 60;
 
-  /** How long nothing may move before what is missing counts as lost; twice the server's own. */
+  /**
+   * Time without progress after which outstanding messages count as lost. Twice the server's
+   * timeout.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  /** Handshakes on their way at once: below the server's backlog. */
+  /** Maximum concurrent handshakes. Below the server's accept backlog. */
   private static final int CONNECTING = 768;
 
-  /** 127.0.0.1 is everybody else's. */
+  /** Leaves 127.0.0.1 to other programs. */
   static final int FIRST_ADDRESS = 2;
 
   private final Target target;
@@ -59,9 +62,9 @@ public final class Run implements AutoCloseable {
   }
 
   /**
-   * A part of a run, in a process of its own.
+   * Creates the context for one process of a multi-process run.
    *
-   * @param firstAddress N of the first address 127.0.0.N that is for this part alone
+   * @param firstAddress N of the first source address 127.0.0.N reserved for this process
    */
   public Run(Target target, Options options, Progress progress, int firstAddress) {
     this.target = target;
@@ -77,7 +80,7 @@ public final class Run implements AutoCloseable {
     return target;
   }
 
-  /** The database of a server that the tool started, for a scenario that fills it. */
+  /** Returns the database of a server that the tool started, for scenarios that bulk-load it. */
   Database database() {
     return target
         .database()
@@ -107,7 +110,7 @@ public final class Run implements AutoCloseable {
     return population.rooms();
   }
 
-  /** Makes users and rooms, in the place of any before; nobody connects yet. */
+  /** Creates users and rooms, replacing the previous population. Does not connect them. */
   void populate(int users, List<int[]> rooms) {
     say("making %,d users and %,d rooms".formatted(users, rooms.size()));
     Population.Plan plan =
@@ -121,10 +124,10 @@ public final class Run implements AutoCloseable {
   }
 
   /**
-   * Connects everybody, as fast as the server takes them.
+   * Connects all users as fast as the server accepts them.
    *
-   * @param failed counts those who were not welcomed
-   * @param connected hears now and then how many are through
+   * @param failed counts the users that did not receive {@code welcome}
+   * @param connected called periodically with the number of finished attempts
    */
   void connectAll(AtomicInteger failed, IntConsumer connected) {
     Semaphore slots = new Semaphore(CONNECTING);
@@ -149,7 +152,7 @@ public final class Run implements AutoCloseable {
     slots.acquireUninterruptibly(CONNECTING);
   }
 
-  /** The same where it must succeed. */
+  /** Connects all users and fails the scenario if any cannot connect. */
   void connectAll() {
     AtomicInteger failed = new AtomicInteger();
     int all = members().size();
@@ -160,12 +163,13 @@ public final class Run implements AutoCloseable {
   }
 
   /**
-   * Load before anything is measured: until its busiest code is compiled, a JVM measures its
-   * compiler. It climbs to the rate as the server keeps up: one that is buried at once compiles its
-   * ways of saying "busy", and has no time left for the others.
+   * Runs unmeasured load so that the JIT compiles the hot paths.
    *
-   * @param stepSeconds length of the steps that follow
-   * @return what it was, for the report
+   * <p>The rate ramps up as the server keeps pace. A server that is overloaded from the start would
+   * compile only its rejection paths.
+   *
+   * @param stepSeconds the duration of the measured steps that follow
+   * @return a description for the report
    */
   String warmUp(double rate, int stepSeconds) {
     int seconds = warmUpSeconds(stepSeconds);
@@ -183,12 +187,12 @@ public final class Run implements AutoCloseable {
     return options.warmUp().orElse(Math.min(LONGEST_WARM_UP, 2 * stepSeconds));
   }
 
-  /** Sends at a rate for a while, then waits until all is delivered or nothing moves any more. */
+  /** Sends at a fixed rate, then waits until everything is delivered or progress stops. */
   Step step(double rate, double seconds) {
     return step(rate, seconds, PATIENCE);
   }
 
-  /** The same with a bound on the wait for the rest. */
+  /** Sends at a fixed rate, then waits at most the given time for outstanding deliveries. */
   Step step(double rate, double seconds, Duration atMost) {
     Tally tally = ledger.newTally();
     int sentBefore = ledger.sent();
@@ -231,7 +235,7 @@ public final class Run implements AutoCloseable {
     }
   }
 
-  /** Waits until all is acked and delivered; false when nothing moved for that long. */
+  /** Waits until all messages are acked and delivered. Returns false if progress stalls. */
   boolean settle() {
     return settle(PATIENCE);
   }
@@ -257,7 +261,7 @@ public final class Run implements AutoCloseable {
     LockSupport.parkNanos(time.toNanos());
   }
 
-  /** Ends the run: waits for what is on its way, and accounts for every message. */
+  /** Waits for in-flight messages, then reconciles all messages of the run. */
   Reconciliation reconcile() {
     say("reading the whole history to reconcile %,d messages".formatted(ledger.sent()));
     settle();

@@ -1,17 +1,17 @@
 package io.kodama.bench.scenario;
 
-/** What is done to a server; each is also a command. */
+/** A benchmark workload. Each scenario is also a subcommand. */
 @FunctionalInterface
 public interface Scenario {
 
   /**
-   * Blocks until it is over.
+   * Runs the scenario and blocks until it ends.
    *
-   * @throws ScenarioFailure when it cannot be carried out
+   * @throws ScenarioFailure if the scenario cannot be run
    */
   Outcome run(Run run);
 
-  /** Event loops of the generator, unless somebody says how many. */
+  /** Returns the default number of generator event loops. */
   default int threads(int cores) {
     return Math.max(1, cores / 2);
   }

@@ -1,6 +1,6 @@
 package io.kodama.bench.scenario;
 
-/** A run that cannot go on, in one sentence for whoever started it. */
+/** Thrown when a run cannot continue. The message is one sentence for the user. */
 public final class ScenarioFailure extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -33,9 +33,9 @@ import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /**
- * Words out of a long past: how fast its index is built, how long a page of what was found takes,
- * and how soon a new message is found while others send. The past is written straight into the
- * store of a server that the tool started.
+ * Measures search on a large history: the indexing rate, the query latency, and the time until a
+ * new message is searchable under load. The history is bulk-loaded into the database of a server
+ * that the tool started.
  */
 public final class SearchScenario implements Scenario {
 
@@ -50,7 +50,7 @@ public final class SearchScenario implements Scenario {
   private static final long SEED = 7;
   private static final int PAGE = 30;
 
-  /** No follower needs longer for a message, however slow the machine. */
+  /** Upper bound on the time to index one message, even on a slow machine. */
   private static final Duration LONGEST = Duration.ofMinutes(1);
 
   private static final Duration POLL = Duration.ofMillis(20);
@@ -59,7 +59,7 @@ public final class SearchScenario implements Scenario {
   @Override
   public Outcome run(Run run) {
     Database database = run.database();
-    // The last reader is in a few of the rooms only.
+    // The last reader is a member of only a few rooms.
     run.populate(
         READERS,
         IntStream.range(0, ROOMS)
@@ -121,8 +121,8 @@ public final class SearchScenario implements Scenario {
   }
 
   /**
-   * Messages a second, from when the first is in the index until all are. Somebody searches
-   * meanwhile: for nobody the index waits while the machine is busy.
+   * Waits for the index and returns the indexing rate in messages per second. Sends queries while
+   * waiting, because indexing is throttled on a busy machine unless a user is searching.
    */
   private static double awaitIndex(Run run, long messages, URI api) {
     try (KeptHttp http = new KeptHttp(api, run.members().getFirst().token())) {
@@ -161,7 +161,7 @@ public final class SearchScenario implements Scenario {
     }
   }
 
-  /** What is looked for, by how often it was said. */
+  /** Returns the query generators, by term frequency. */
   private static Map<String, Supplier<String>> queries(LongHistory history) {
     SplittableRandom random = new SplittableRandom(SEED);
     Words words = new Words();
@@ -188,7 +188,7 @@ public final class SearchScenario implements Scenario {
     long nanos = Duration.ofSeconds(run.options().seconds().orElse(SECONDS)).toNanos() / 10;
     for (Map.Entry<String, KeptHttp> reader : readers.entrySet()) {
       run.say("looking for %s in %s".formatted(kind.getKey(), reader.getKey()));
-      look(reader.getValue(), kind.getValue(), sort, nanos); // code compiles, pages are cached
+      look(reader.getValue(), kind.getValue(), sort, nanos); // warm up the JIT and the page cache
       Histogram micros = look(reader.getValue(), kind.getValue(), sort, nanos);
       rows.add(
           List.of(
@@ -223,7 +223,7 @@ public final class SearchScenario implements Scenario {
     return "/api/v1/search?q=" + URLEncoder.encode(query, StandardCharsets.UTF_8) + more;
   }
 
-  /** How soon new messages are found while others send. */
+  /** Measures the time until new messages are searchable while other users send. */
   private static Step found(Run run, KeptHttp http, Room room, List<Figure> figures) {
     int seconds = run.options().seconds().orElse(SECONDS);
     int users = run.options().users().orElse(USERS);

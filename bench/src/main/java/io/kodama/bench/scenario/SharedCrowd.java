@@ -15,10 +15,10 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
-/** A crowd that several processes hold together, all doing the same at the same time. */
+/** A user group that spans several processes and runs each operation on all of them in parallel. */
 final class SharedCrowd implements Crowd {
 
-  /** Files of a process that are no connections: jars, sockets to its own services, logs. */
+  /** File descriptors reserved for jars, logs and service sockets. */
   private static final int OTHER_FILES = 1000;
 
   private static final int MOST = 19_000;
@@ -29,13 +29,14 @@ final class SharedCrowd implements Crowd {
     this.parts = parts;
   }
 
-  /** Most connections of one process here, client or server. */
+  /** Returns the maximum number of connections per client or server process on this machine. */
   static int perProcess() {
     return Math.min(MOST, Math.max(1, Machine.openFiles() - OTHER_FILES));
   }
 
   /**
-   * As many processes as the limit on open files asks for, or the options; this one if one does.
+   * Creates a group with as many processes as the open file limit or the options require. Uses this
+   * process if one is enough.
    */
   static Crowd of(Run run, int users) {
     int needed = (users + perProcess() - 1) / perProcess();

@@ -18,8 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /**
- * A day in small, for as long as asked: many rooms whose sizes follow a power law, people who type,
- * read back, watch each other, and lose their connection; the server's memory must stay flat.
+ * Runs a realistic mixed workload for a given time and checks that the server's memory stays flat.
+ * Room sizes follow a power law, and users type, read history, watch presence and lose their
+ * connections.
  */
 public final class SoakScenario implements Scenario {
 
@@ -29,7 +30,10 @@ public final class SoakScenario implements Scenario {
   private static final long SEED = 42;
   private static final Duration TICK = Duration.ofMillis(100);
 
-  /** Below this length, growth is told and not judged: a young JVM grows into its heap. */
+  /**
+   * Shorter runs report memory growth but do not fail on it, because a new JVM is still growing its
+   * heap.
+   */
   private static final int JUDGED_SECONDS = 600;
 
   private static final double MOST_GROWTH = 1.15;
@@ -76,7 +80,10 @@ public final class SoakScenario implements Scenario {
         problems);
   }
 
-  /** Direct rooms for all, and groups: half as many of twice the size, from 4 on. */
+  /**
+   * Returns a direct room for each pair, plus groups from size 4, with half as many at each
+   * doubling.
+   */
   private static List<int[]> rooms(int users, SplittableRandom random) {
     List<int[]> rooms = new ArrayList<>(Population.Plan.pairs(users));
     for (int size = 4; size <= users; size *= 2) {

@@ -11,12 +11,12 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
- * A while of steady load, and what came of it.
+ * The measurements of one period of constant load.
  *
- * @param rate messages a second that were due
- * @param sent messages that left
- * @param settled whether all of them were acked and delivered before patience ended
- * @param seconds from the first to the last delivery or the end of patience
+ * @param rate the scheduled messages per second
+ * @param sent the number of messages sent
+ * @param settled whether all messages were acked and delivered before the timeout
+ * @param seconds the time until the last delivery or the timeout
  */
 record Step(
     double rate,
@@ -46,12 +46,12 @@ record Step(
           "server cores",
           "held");
 
-  /** Milliseconds from due to delivered. */
+  /** Returns the latency from the scheduled time to delivery, in milliseconds. */
   double delivered(double percentile) {
     return ms(tally.deliveries(), percentile);
   }
 
-  /** Milliseconds from due to ack. */
+  /** Returns the latency from the scheduled time to the ack, in milliseconds. */
   double acked(double percentile) {
     return ms(tally.acks(), percentile);
   }
@@ -63,8 +63,8 @@ record Step(
   }
 
   /**
-   * Milliseconds from the gateway taking the message to its commit, by the server's own account:
-   * the upper bound of the bucket.
+   * Returns the latency from gateway acceptance to commit in milliseconds, as the upper bound of
+   * the server's histogram bucket.
    */
   double committed(double percentile) {
     return 1000 * after.quantileSince(before, "kodama_ack_to_commit_seconds", percentile / 100);
@@ -79,8 +79,8 @@ record Step(
   }
 
   /**
-   * Where the processor time of a message goes: microseconds for each of the steps' messages, by
-   * the generator and by each kind of the server's parts, all their work in that time included.
+   * Returns the CPU time per message in microseconds, for the generator and each kind of server
+   * component. Includes all their work during the step.
    */
   static Table processorTime(List<Step> steps) {
     List<String> kinds =

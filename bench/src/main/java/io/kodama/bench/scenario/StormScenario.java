@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Kills the process that holds connections, as a power cut would, while messages flow: everybody
- * must come back, with every message. In a cluster one gateway dies and the others take its
- * clients; an embedded server dies whole, with its database, and is started again.
+ * Kills the process that holds the connections while messages flow, and verifies that all clients
+ * reconnect without loss.
+ *
+ * <p>In a cluster, one gateway is killed and the others take over its clients. An embedded server
+ * is killed with its database and restarted.
  */
 public final class StormScenario implements Scenario {
 
@@ -81,7 +83,7 @@ public final class StormScenario implements Scenario {
         problems);
   }
 
-  /** Until the loss has been noticed, a moment at most. */
+  /** Waits one second for clients to detect the loss and returns the peak number offline. */
   private static long awaitLoss(Run run, long since) {
     long most = 0;
     while (System.nanoTime() - since < Duration.ofSeconds(1).toNanos()) {

@@ -2,12 +2,15 @@ package io.kodama.bench.scenario;
 
 import java.time.Duration;
 
-/** The rates of a warm-up: up to the wanted one while the server keeps up, else down again. */
+/**
+ * Chooses warm-up rates: increases toward the target while the server keeps up, and decreases
+ * otherwise.
+ */
 final class WarmUp {
 
   static final double STEP_SECONDS = 4;
 
-  /** A server keeps up when it has delivered everything so long after a step. */
+  /** The server has kept up if it delivers everything within this time after a step. */
   static final Duration REST = Duration.ofMillis(1_500);
 
   private static final double FIRST_RATE = 2_000;
@@ -23,12 +26,12 @@ final class WarmUp {
     this.rate = Math.min(wanted, FIRST_RATE);
   }
 
-  /** Of the next step. */
+  /** Returns the rate of the next step. */
   double rate() {
     return rate;
   }
 
-  /** Of the steps that were made. */
+  /** Returns the highest rate of the completed steps. */
   double highest() {
     return highest;
   }

@@ -1,4 +1,4 @@
-/** One class a scenario: what is done to the server, and which figures come of it. */
+/** Benchmark scenarios. Each class defines one workload and the metrics that it reports. */
 @NullMarked
 package io.kodama.bench.scenario;
 

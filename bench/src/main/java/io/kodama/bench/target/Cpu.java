@@ -7,11 +7,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Processor time used so far, by the tool and by each kind of the server's parts with its children;
- * the difference of two of them over the time between is in cores.
+ * The cumulative CPU time of the load generator and of each kind of server component, including
+ * child processes. The difference between two snapshots, divided by the elapsed time, gives the
+ * cores used.
  *
- * @param server by kind: gateway, worker, rabbit, postgres and so on; empty when the server's
- *     processes cannot be seen from here
+ * @param server CPU time by kind (gateway, worker, rabbit, postgres and so on); empty if the
+ *     server's processes are not visible
  */
 public record Cpu(long nanos, Duration generator, Map<String, Duration> server) {
 
@@ -20,9 +21,9 @@ public record Cpu(long nanos, Duration generator, Map<String, Duration> server) 
   }
 
   /**
-   * Up to now.
+   * Takes a snapshot.
    *
-   * @param serverPids by kind
+   * @param serverPids the server's process IDs by kind
    */
   static Cpu of(List<Long> generatorPids, Map<String, List<Long>> serverPids) {
     Stream<ProcessHandle> generators =
@@ -47,17 +48,17 @@ public record Cpu(long nanos, Duration generator, Map<String, Duration> server) 
         .reduce(Duration.ZERO, Duration::plus);
   }
 
-  /** Cores that the load generator kept busy since then. */
+  /** Returns the average cores used by the load generator since an earlier snapshot. */
   public double generatorCores(Cpu since) {
     return cores(since, generator.minus(since.generator));
   }
 
-  /** Cores that the server kept busy since then. */
+  /** Returns the average cores used by the server since an earlier snapshot. */
   public double serverCores(Cpu since) {
     return serverCoresByKind(since).values().stream().mapToDouble(Double::doubleValue).sum();
   }
 
-  /** The same for each kind of its parts, by name. */
+  /** Returns the average cores used by each kind of server component since an earlier snapshot. */
   public Map<String, Double> serverCoresByKind(Cpu since) {
     Map<String, Double> cores = new TreeMap<>();
     server.forEach(

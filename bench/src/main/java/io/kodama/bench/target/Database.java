@@ -8,13 +8,13 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 
-/** How to reach the PostgreSQL of a server that the tool started. */
+/** Connection settings for the PostgreSQL database of a server that the tool started. */
 public record Database(String jdbcUrl, String user, String password) {
 
-  /** The line of {@code postmaster.pid} with the port; part of PostgreSQL's own contract. */
+  /** Index of the port line in {@code postmaster.pid}, a documented PostgreSQL format. */
   private static final int PORT_LINE = 3;
 
-  /** The one inside a process with everything, found through its data folder. */
+  /** Locates the database of an embedded server from its data directory. */
   static Database embedded(Path data) {
     Path folder = data.resolve("postgres");
     try {
@@ -32,7 +32,7 @@ public record Database(String jdbcUrl, String user, String password) {
     return DriverManager.getConnection(jdbcUrl, user, password);
   }
 
-  /** Without the password. */
+  /** Omits the password. */
   @Override
   public String toString() {
     return jdbcUrl;

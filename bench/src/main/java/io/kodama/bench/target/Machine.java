@@ -11,12 +11,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Where figures were taken; without it they mean nothing.
+ * The environment in which a result was measured.
  *
- * @param loadBefore the load average over a minute when the tool started, before any load of its
- *     own
- * @param quiet whether nothing else kept the machine busy then
- * @param commit of the folder that the tool was called in; empty when there is none
+ * @param loadBefore the one-minute load average before the tool generated any load
+ * @param quiet whether the machine was otherwise idle at that time
+ * @param commit the Git commit of the working directory, or empty if there is none
  */
 public record Machine(
     String cpu,
@@ -28,7 +27,7 @@ public record Machine(
     boolean quiet,
     String commit) {
 
-  /** Above this share of its cores a machine is not quiet. */
+  /** A machine counts as idle up to this load average per core. */
   private static final double QUIET_SHARE = 0.25;
 
   private static final Pattern OPEN_FILES = Pattern.compile("Max open files +(\\d{1,9}) ");
@@ -47,7 +46,7 @@ public record Machine(
         headCommit());
   }
 
-  /** How many files, connections among them, a process may have open; many where nobody says. */
+  /** Returns the open file limit of this process, or {@link Integer#MAX_VALUE} if it is unknown. */
   public static int openFiles() {
     try {
       Matcher limit = OPEN_FILES.matcher(Files.readString(Path.of("/proc/self/limits")));
@@ -57,7 +56,7 @@ public record Machine(
     }
   }
 
-  /** Those that make a JVM faster or slower; what this tool is told beside them names folders. */
+  /** Returns the JVM flags, without the tool's own system properties, which only hold paths. */
   private static String flags() {
     return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(flag -> !flag.startsWith("-Dkodama."))

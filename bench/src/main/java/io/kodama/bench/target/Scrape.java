@@ -6,8 +6,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * What {@code /metrics} of all processes of a server said at one moment, in the Prometheus text
- * format, added up over processes and labels. Immutable.
+ * A snapshot of the Prometheus {@code /metrics} of all server processes, summed over processes and
+ * labels. Immutable.
  */
 public final class Scrape {
 
@@ -27,7 +27,7 @@ public final class Scrape {
     try {
       value = Double.parseDouble(line.substring(space + 1));
     } catch (NumberFormatException e) {
-      return; // a timestamp behind the value, or NaN in a foreign spelling: not ours
+      return; // a trailing timestamp or another spelling of NaN; Kodama emits neither
     }
     int brace = line.indexOf('{');
     String name = line.substring(0, brace < 0 ? space : brace);
@@ -44,14 +44,14 @@ public final class Scrape {
     }
   }
 
-  /** A counter or gauge; 0 when nobody has it. */
+  /** Returns the value of a counter or gauge, or 0 if it is absent. */
   public double value(String name) {
     return values.getOrDefault(name, 0.0);
   }
 
   /**
-   * The upper bound, in seconds, of the bucket in which that quantile of what was recorded since an
-   * earlier scrape lies; NaN when nothing was.
+   * Returns a quantile of the values recorded since an earlier snapshot, as the upper bound of its
+   * bucket in seconds. Returns NaN if nothing was recorded.
    */
   public double quantileSince(Scrape earlier, String histogram, double quantile) {
     NavigableMap<Double, Double> now = buckets.getOrDefault(histogram + "_bucket", new TreeMap<>());

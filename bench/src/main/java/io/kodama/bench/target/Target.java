@@ -26,14 +26,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server under test. What the tool starts it also ends; a server at an address is left as it
- * was, with the users and rooms of the run in it. Any thread.
+ * The server under test. The tool stops whatever it started. An existing server keeps running and
+ * retains the users and rooms of the run. Thread-safe.
  */
 public final class Target implements AutoCloseable {
 
   /**
-   * Settings of a server that the tool starts. Only limits on what one client may do are raised: a
-   * few clients stand for many. Nothing that a promise rests on is touched.
+   * Settings for a server that the tool starts. Only rate and size limits are raised, because a few
+   * clients simulate many. No setting that affects a guarantee is changed.
    */
   private static final Map<String, String> LIMITS =
       Map.of(
@@ -47,7 +47,7 @@ public final class Target implements AutoCloseable {
           "live.copies-per-second", "100000000",
           "limits.connections", "1000000");
 
-  /** Whoever interrupts a start may find parts that came up while the others were stopped. */
+  /** After an interrupted start, some components may come up while others are being stopped. */
   private static final int CLOSINGS = 5;
 
   private final String name;
@@ -85,7 +85,7 @@ public final class Target implements AutoCloseable {
     this.ending = ending;
   }
 
-  /** A whole chat in one process, with its data in that folder. */
+  /** Returns a single-process server with its data in the given directory. */
   public static Target embedded(Path folder, ServerProgram program) {
     String key = newKey();
     KodamaProcess process = KodamaProcess.embedded(folder, program, settings(key));
@@ -104,11 +104,11 @@ public final class Target implements AutoCloseable {
   }
 
   /**
-   * A cluster in that folder: gateways, two workers, two API servers, RabbitMQ, Redis, PostgreSQL
-   * and Nginx.
+   * Returns a local cluster in the given directory: gateways, two workers, two API servers,
+   * RabbitMQ, Redis, PostgreSQL and Nginx.
    *
-   * @param history what keeps the messages; a Cassandra comes on top of everything else
-   * @param throughNginx whether clients connect through it, or to the gateways directly
+   * @param history the message store; Cassandra runs in addition to the other components
+   * @param throughNginx whether clients connect through Nginx instead of directly to the gateways
    */
   public static Target cluster(
       Path folder,
@@ -142,15 +142,15 @@ public final class Target implements AutoCloseable {
         cluster);
   }
 
-  /** A server that runs already. */
+  /** Returns a server that is already running. */
   public static Target at(URI url, String apiKey) {
     return at(url, List.of(url), apiKey);
   }
 
   /**
-   * The same.
+   * Returns a server that is already running.
    *
-   * @param gateways where clients connect, in turn
+   * @param gateways the addresses that clients connect to, round-robin
    */
   public static Target at(URI url, List<URI> gateways, String apiKey) {
     return new Target(
@@ -166,7 +166,7 @@ public final class Target implements AutoCloseable {
         () -> {});
   }
 
-  /** Starts it unless it runs already; blocks until it answers. */
+  /** Starts the server if needed and blocks until it responds. */
   public void start() {
     starting.run();
   }
@@ -175,7 +175,7 @@ public final class Target implements AutoCloseable {
     return "kdm_" + UUID.randomUUID().toString().replace("-", "");
   }
 
-  /** What a server is started with that the tool then measures. */
+  /** Returns the settings for a server that will be benchmarked. */
   public static Map<String, String> settings(String key) {
     Map<String, String> settings = new java.util.TreeMap<>(LIMITS);
     settings.put("api-key", key);
@@ -186,7 +186,7 @@ public final class Target implements AutoCloseable {
     return name;
   }
 
-  /** Where clients connect, in turn. */
+  /** Returns the addresses that clients connect to, round-robin. */
   public List<URI> gateways() {
     return gateways;
   }
@@ -195,30 +195,30 @@ public final class Target implements AutoCloseable {
     return KodamaApi.at(api).as(apiKey);
   }
 
-  /** Whether it listens on this machine's loopback addresses. */
+  /** Returns whether all gateways listen on loopback addresses. */
   public boolean loopback() {
     return gateways.stream().allMatch(uri -> uri.getHost().startsWith("127."));
   }
 
-  /** The server's own processes on this machine; none for a server at an address. */
+  /** Returns the Kodama processes that the tool started. Empty for an existing server. */
   public List<Part> servers() {
     return parts.stream().filter(KodamaProcess.class::isInstance).toList();
   }
 
-  /** Those of them that hold connections: the gateways, or the one process with everything. */
+  /** Returns the processes that hold client connections: the gateways or the embedded server. */
   public List<Part> connectionHolders() {
     return servers().stream().filter(part -> !part.kind().matches("api|worker")).toList();
   }
 
-  /** Processor time up to now. */
+  /** Returns the CPU time used so far. */
   public Cpu cpu() {
     return cpu(List.of());
   }
 
   /**
-   * The same.
+   * Returns the CPU time used so far.
    *
-   * @param generators processes that belong to the generator, besides this one
+   * @param generators the IDs of additional generator processes
    */
   public Cpu cpu(List<Long> generators) {
     Map<String, List<Long>> servers =
@@ -231,13 +231,14 @@ public final class Target implements AutoCloseable {
   }
 
   /**
-   * Memory of the server's own processes, resident, without its database; 0 when not to be seen.
+   * Returns the resident memory of the Kodama processes, excluding the database, or 0 if
+   * unavailable.
    */
   public long residentBytes() {
     return servers().stream().mapToLong(Target::residentBytes).sum();
   }
 
-  /** The same of one process. */
+  /** Returns the resident memory of one process. */
   public static long residentBytes(Part part) {
     return part.pid().map(Target::rss).orElse(0L);
   }
@@ -253,7 +254,7 @@ public final class Target implements AutoCloseable {
     }
   }
 
-  /** What its processes say of themselves; one that does not answer is left out. */
+  /** Fetches the metrics of all processes, skipping any that do not respond. */
   public Scrape scrape() {
     return new Scrape(metrics.stream().map(this::metricsOf).toList());
   }
@@ -271,17 +272,22 @@ public final class Target implements AutoCloseable {
     }
   }
 
-  /** The database of a server that the tool started and that runs; of no other. */
+  /**
+   * Returns the database of a running server that the tool started, or empty for an existing
+   * server.
+   */
   public Optional<Database> database() {
     return Optional.ofNullable(database).map(Supplier::get);
   }
 
-  /** Brings what was written into the database to where the messages lie, if that is elsewhere. */
+  /**
+   * Returns a task that migrates bulk-loaded history to the external message store, if one is used.
+   */
   public Optional<Runnable> historyMove() {
     return Optional.ofNullable(historyMove);
   }
 
-  /** Each API server by itself, or the one address there is. */
+  /** Returns the direct address of each API server, or the server's only address. */
   public List<URI> apis() {
     List<URI> apis =
         servers().stream()
@@ -292,17 +298,17 @@ public final class Target implements AutoCloseable {
     return apis.isEmpty() ? List.of(api) : apis;
   }
 
-  /** Where the API answers, and the key to all of it. */
+  /** Returns the base address of the API. */
   public URI apiUri() {
     return api;
   }
 
-  /** Opens {@code /admin}; for a process that helps to generate the load. */
+  /** Returns the key for {@code /admin}, which child generator processes need. */
   public String apiKey() {
     return apiKey;
   }
 
-  /** Stops what was started, also while it is still being started. */
+  /** Stops all started processes, including any that are still starting. */
   @Override
   public void close() {
     end();

@@ -10,8 +10,8 @@ import java.util.Deque;
 import java.util.stream.Stream;
 
 /**
- * A temporary folder and what runs in it. Both are gone when the run is over, however it ends: also
- * when it is interrupted or told to terminate, in the middle of a start or a stop too.
+ * A temporary directory and the processes that run in it. Both are cleaned up however the run ends,
+ * including on SIGINT or SIGTERM during startup or shutdown.
  */
 public final class Workplace implements AutoCloseable {
 
@@ -26,7 +26,7 @@ public final class Workplace implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(onInterrupt);
   }
 
-  /** A new one. */
+  /** Creates a new temporary directory. */
   public static Workplace open() throws IOException {
     return new Workplace(Files.createTempDirectory("kodama-bench-"));
   }
@@ -35,20 +35,23 @@ public final class Workplace implements AutoCloseable {
     return folder;
   }
 
-  /** Ends it before the folder goes; call it before the thing is started. */
+  /**
+   * Registers a resource to close before the directory is deleted. Call before starting the
+   * resource.
+   */
   public synchronized <T extends AutoCloseable> T add(T part) {
     running.push(part);
     return part;
   }
 
-  /** The hook stays until all is gone: a signal in between then waits for that. */
+  /** Removes the shutdown hook only after cleanup, so that a signal during cleanup waits for it. */
   @Override
   public void close() {
     clear();
     try {
       Runtime.getRuntime().removeShutdownHook(onInterrupt);
     } catch (IllegalStateException _) {
-      // The hook runs, and finds nothing left.
+      // The JVM is shutting down, and the hook has nothing left to do.
     }
   }
 
@@ -69,7 +72,7 @@ public final class Workplace implements AutoCloseable {
     }
   }
 
-  /** Whoever was killed while writing may have written a little more. */
+  /** Retries, because a process that was just killed may still have created files. */
   private void delete() {
     for (int attempt = 1; Files.exists(folder); attempt++) {
       try (Stream<Path> walk = Files.walk(folder)) {

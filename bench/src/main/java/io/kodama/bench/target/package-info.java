@@ -1,6 +1,6 @@
 /**
- * What is measured: a server or a cluster that the tool starts, or any address; and what its
- * processes say and cost.
+ * The server under test (a single process, a local cluster or an existing URL), with its metrics
+ * and resource usage.
  */
 @NullMarked
 package io.kodama.bench.target;

@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.zip.CRC32C;
 
 /**
- * One kept HTTP connection that moves files with as little of its own in the time as can be. One
- * thread, best a virtual one.
+ * A minimal keep-alive HTTP connection for file transfers, with little client overhead. Not
+ * thread-safe; intended for a virtual thread.
  */
 final class FileSocket implements AutoCloseable {
 
@@ -26,7 +26,7 @@ final class FileSocket implements AutoCloseable {
   private final LongAdder moved;
 
   /**
-   * @param moved counts the bytes of files while they move
+   * @param moved counts file bytes as they are transferred
    */
   FileSocket(URI api, String token, Pace pace, LongAdder moved) throws IOException {
     int port = api.getPort() > 0 ? api.getPort() : 80;
@@ -38,15 +38,15 @@ final class FileSocket implements AutoCloseable {
     this.moved = moved;
   }
 
-  /** The end of an answer's head, and what is known from it. */
+  /** The status and content length of a response. */
   private record Head(int status, long length) {}
 
   /**
-   * Reads a file, or a part, to its end.
+   * Downloads a file or a range.
    *
-   * @param headers each with its line's end
-   * @return a sum over its bytes
-   * @throws IOException also when the server refuses
+   * @param headers additional headers, each terminated by CRLF
+   * @return the CRC32C checksum of the body
+   * @throws IOException on an I/O error or if the server rejects the request
    */
   long get(String path, String headers) throws IOException {
     write("GET " + path + common + headers + "\r\n");
@@ -67,11 +67,11 @@ final class FileSocket implements AutoCloseable {
   }
 
   /**
-   * Sends a file.
+   * Uploads a file.
    *
-   * @param bytes are not changed
-   * @return what the server says of it
-   * @throws IOException also when it refuses
+   * @param bytes the content, which is not modified
+   * @return the response body
+   * @throws IOException on an I/O error or if the server rejects the request
    */
   String post(String path, ByteBuffer bytes) throws IOException {
     write(

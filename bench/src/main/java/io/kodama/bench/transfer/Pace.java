@@ -2,7 +2,7 @@ package io.kodama.bench.transfer;
 
 import java.util.concurrent.locks.LockSupport;
 
-/** Holds one connection to so many bytes a second. One thread. */
+/** Limits the byte rate of one connection. Not thread-safe. */
 final class Pace {
 
   private final double perSecond;
@@ -10,13 +10,16 @@ final class Pace {
   private long bytes;
 
   /**
-   * @param perSecond infinite for as fast as it goes
+   * @param perSecond bytes per second, or infinity for no limit
    */
   Pace(double perSecond) {
     this.perSecond = perSecond;
   }
 
-  /** Waits where more has moved than was due; who is behind may catch up. */
+  /**
+   * Records transferred bytes and blocks while ahead of schedule. A connection that is behind may
+   * catch up.
+   */
   void moved(int count) {
     bytes += count;
     if (!Double.isInfinite(perSecond)) {

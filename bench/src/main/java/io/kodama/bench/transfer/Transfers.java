@@ -23,18 +23,18 @@ import java.util.zip.CRC32C;
 import javax.imageio.ImageIO;
 import org.jspecify.annotations.Nullable;
 
-/** A room's files, which one of its members sends and reads over many connections. */
+/** Generates file transfer load: one room member uploads and downloads over many connections. */
 public final class Transfers {
 
-  /** What is moved, again and again. */
+  /** The kind of transfer to repeat. */
   public enum Kind {
-    /** Whole files of {@link #FILE_BYTES}. */
+    /** Downloads of whole files of {@link #FILE_BYTES}. */
     DOWN,
-    /** Parts of them of {@link #PART_BYTES}, as films are played. */
+    /** Range requests of {@link #PART_BYTES}, as in video playback. */
     PARTS,
-    /** A picture of 360 pixels. */
+    /** Downloads of a 360-pixel thumbnail. */
     PREVIEWS,
-    /** Whole files, each taken back when it is there. */
+    /** Uploads of whole files, each deleted afterwards. */
     UP
   }
 
@@ -65,7 +65,7 @@ public final class Transfers {
     this.sum = all.getValue();
   }
 
-  /** Makes a user with a room, and sends there what is read later. */
+  /** Creates a user and a room, and uploads the files to download later. */
   public static Transfers make(KodamaApi admin, URI api) {
     String name = "f" + UUID.randomUUID().toString().substring(0, 8);
     String user = admin.admin().createUsers(List.of(new NewUser(name, null))).getFirst().userId();
@@ -104,10 +104,10 @@ public final class Transfers {
   }
 
   /**
-   * What moved.
+   * The result of a transfer run.
    *
-   * @param requests that were answered whole
-   * @param problem the first thing that went wrong; null when nothing did
+   * @param requests the number of completed requests
+   * @param problem the first error, or null if there was none
    */
   public record Moved(long bytes, long requests, double seconds, @Nullable String problem) {
 
@@ -121,10 +121,10 @@ public final class Transfers {
   }
 
   /**
-   * Moves files for a while over connections of its own; blocks. What is under way at the end is
-   * still brought to its end, and does not count.
+   * Runs transfers on new connections and blocks for the given time. Transfers in progress at the
+   * end are completed but not counted.
    *
-   * @param bytesPerSecond all connections together; infinite for as fast as it goes
+   * @param bytesPerSecond the total rate of all connections, or infinity for no limit
    */
   public Moved run(Kind kind, int connections, double bytesPerSecond, double seconds) {
     LongAdder moved = new LongAdder();
@@ -143,7 +143,8 @@ public final class Transfers {
               .start(
                   () -> {
                     try (FileSocket socket = new FileSocket(api, token, pace, moved)) {
-                      // Each begins with a part of its own, so that they do not end together.
+                      // Each connection starts with a different size, so that transfers do not
+                      // finish together.
                       for (int size = first; System.nanoTime() < end; size = FILE_BYTES) {
                         once(kind, socket, random, size);
                         requests.increment();

@@ -1,4 +1,4 @@
-/** Files on their way to a server and back, over many connections at once. */
+/** Concurrent file upload and download load. */
 @NullMarked
 package io.kodama.bench.transfer;
 

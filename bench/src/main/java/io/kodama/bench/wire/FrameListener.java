@@ -2,31 +2,31 @@ package io.kodama.bench.wire;
 
 import io.kodama.client.frame.ServerFrame;
 
-/** What a socket hears. All calls come on the event loop of that socket. */
+/** Receives the events of one socket. All methods are called on that socket's event loop. */
 public interface FrameListener {
 
-  /** The upgrade was agreed to; now is the time for {@code hello}. */
+  /** Called when the WebSocket upgrade succeeds. The listener should now send {@code hello}. */
   void upgraded(LeanSocket socket);
 
   /**
-   * A {@code send} was acked.
+   * Called when a {@code send} is acked.
    *
-   * @param message its number in this run; negative when it is not one of this run's
+   * @param message the message number, or a negative value if it is not from this run
    */
   void acked(long message);
 
   /**
-   * A live message.
+   * Called for a live message.
    *
-   * @param text the bytes of the frame, valid during the call; the room's id stands from {@code
-   *     roomFrom} to {@code roomTo}
-   * @param message its number in this run; negative when it is not one of this run's
+   * @param text the frame bytes, valid only during the call; the room ID spans {@code roomFrom} to
+   *     {@code roomTo}
+   * @param message the message number, or a negative value if it is not from this run
    */
   void delivered(byte[] text, int roomFrom, int roomTo, long seq, long message);
 
-  /** Anything else. */
+  /** Called for any other frame. */
   void heard(ServerFrame frame);
 
-  /** The connection ended, or never came to be; called once. */
+  /** Called once when the connection closes or cannot be established. */
   void closed(String why);
 }

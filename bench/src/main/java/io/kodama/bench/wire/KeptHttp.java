@@ -9,8 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
- * One kept HTTP connection of a user, one call after the other, with as little work of its own as
- * can be: what the generator takes is missing to the server. One thread.
+ * A minimal keep-alive HTTP connection for sequential requests by one user. It uses little CPU
+ * because the generator competes with the server. Not thread-safe.
  */
 public final class KeptHttp implements AutoCloseable {
 
@@ -31,9 +31,9 @@ public final class KeptHttp implements AutoCloseable {
   }
 
   /**
-   * The body of an answer.
+   * Sends a GET request and returns the response body.
    *
-   * @throws IOException also when the server refuses
+   * @throws IOException on an I/O error or if the server rejects the request
    */
   public byte[] get(String path) throws IOException {
     int status = call("GET " + path + headers + "\r\n\r\n");
@@ -44,15 +44,15 @@ public final class KeptHttp implements AutoCloseable {
   }
 
   /**
-   * The status of an answer.
+   * Sends a PATCH request and returns the status code.
    *
-   * @param json in ASCII
+   * @param json the body, in ASCII
    */
   public int patch(String path, String json) throws IOException {
     return send("PATCH", path, json);
   }
 
-  /** The same for something new. */
+  /** Sends a POST request and returns the status code. */
   public int post(String path, String json) throws IOException {
     return send("POST", path, json);
   }

@@ -12,9 +12,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One WebSocket connection: the only handler of its channel. Frames are masked with zero, which RFC
- * 6455 lets a client do that is no browser: it costs the tool nothing and the server the same as
- * any other mask. All methods on its event loop, unless they say otherwise.
+ * A minimal WebSocket client that is the only handler of its channel.
+ *
+ * <p>Frames use a zero masking key, which costs the generator nothing and the server as much as any
+ * other key. Methods run on its event loop unless noted otherwise.
  */
 public final class LeanSocket extends ByteToMessageDecoder {
 
@@ -38,13 +39,13 @@ public final class LeanSocket extends ByteToMessageDecoder {
     this.listener = listener;
   }
 
-  /** Sends a frame at once. */
+  /** Sends a frame immediately. */
   public void send(ClientFrame frame) {
     write(TEXT, sockets.codec().encodeUtf8(frame));
     flush();
   }
 
-  /** Puts a message into the socket's buffer; {@link #flush} sends what is there. */
+  /** Buffers a message until {@link #flush}. */
   public void write(SendTemplate template, long message) {
     ByteBuf frame = frame(TEXT, template.length());
     template.write(message, frame);
@@ -59,7 +60,7 @@ public final class LeanSocket extends ByteToMessageDecoder {
     }
   }
 
-  /** Ends the connection. Any thread. */
+  /** Closes the connection. Thread-safe. */
   public void close() {
     Channel open = channel;
     if (open != null) {
@@ -78,8 +79,8 @@ public final class LeanSocket extends ByteToMessageDecoder {
   }
 
   /**
-   * The head of a frame, with room for its payload; the mask is zero, so the payload stays as it
-   * is.
+   * Allocates a frame and writes its header. The masking key is zero, so the payload needs no
+   * masking.
    */
   private ByteBuf frame(int opcode, int length) {
     ByteBuf frame = Objects.requireNonNull(channel).alloc().buffer(14 + length);
@@ -139,7 +140,7 @@ public final class LeanSocket extends ByteToMessageDecoder {
     return true;
   }
 
-  /** Takes one whole frame; false when there is none. */
+  /** Decodes one frame. Returns false if no complete frame is available. */
   private boolean frame(ChannelHandlerContext context, ByteBuf in) {
     int available = in.readableBytes();
     if (available < 2) {
@@ -171,7 +172,7 @@ public final class LeanSocket extends ByteToMessageDecoder {
         flush();
       }
       case CLOSE -> fail(context, closeReason(payload, length));
-      default -> {} // pongs, unasked
+      default -> {} // unsolicited pongs
     }
     return true;
   }

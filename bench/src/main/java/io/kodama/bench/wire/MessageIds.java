@@ -5,13 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
- * The {@code client_id}s of one run: canonical UUIDs whose first 24 characters name the run and
- * whose last twelve are the message's number, so that neither a map nor a parser stands between a
- * frame and its place in the ledger. Immutable.
+ * Generates and parses the {@code client_id}s of one run. Each is a canonical UUID whose first 24
+ * characters identify the run and whose last 12 hold the message number, so ledger lookups need no
+ * map or parser. Immutable.
  */
 public final class MessageIds {
 
-  /** Characters of a UUID. */
+  /** Length of a UUID in characters. */
   static final int LENGTH = 36;
 
   private static final int PREFIX = 24;
@@ -20,11 +20,11 @@ public final class MessageIds {
   private final byte[] prefix;
 
   public MessageIds(UUID run) {
-    // random version and variant stay where RFC 9562 wants them: in the first 24 characters
+    // The first 24 characters keep the version and variant bits that RFC 9562 requires.
     prefix = run.toString().substring(0, PREFIX).getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** The number in an id, or -1 when the id is not of this run. */
+  /** Returns the message number in an ID, or -1 if the ID is not from this run. */
   long number(byte[] text, int from) {
     for (int i = 0; i < PREFIX; i++) {
       if (text[from + i] != prefix[i]) {
@@ -42,13 +42,13 @@ public final class MessageIds {
     return number;
   }
 
-  /** The same of an id as text. */
+  /** Returns the message number in an ID, or -1 if the ID is not from this run. */
   public long number(String id) {
     byte[] bytes = id.getBytes(StandardCharsets.UTF_8);
     return bytes.length == LENGTH ? number(bytes, 0) : -1;
   }
 
-  /** Writes the id of a message, 36 bytes, over what stands there. */
+  /** Overwrites 36 bytes at the given offset with the ID of a message. */
   void write(long number, ByteBuf into, int at) {
     into.setBytes(at, prefix);
     long rest = number;

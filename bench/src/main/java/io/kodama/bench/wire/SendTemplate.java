@@ -6,8 +6,8 @@ import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The {@code send} frame of one room as bytes, encoded once by the client's codec; only the {@code
- * client_id} changes from one message to the next. Immutable.
+ * A room's {@code send} frame, encoded once by the client's codec. Only the {@code client_id}
+ * changes between messages. Immutable.
  */
 public final class SendTemplate {
 
@@ -26,7 +26,7 @@ public final class SendTemplate {
     return frame.length;
   }
 
-  /** Writes the frame's text with the id of that message. */
+  /** Writes the frame payload with the ID of the given message. */
   void write(long message, ByteBuf out) {
     int start = out.writerIndex();
     out.writeBytes(frame);

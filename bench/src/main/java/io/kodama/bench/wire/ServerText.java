@@ -5,10 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Reads what the server sends. The two frames that come by the ten thousand, {@code ack} and {@code
- * message}, are recognised by the bytes they begin with and not parsed further than needed;
- * whatever looks different, the same frames with fields in another order too, goes through the
- * client's codec. One event loop.
+ * Parses server frames.
+ *
+ * <p>The high-volume {@code ack} and {@code message} frames are matched by prefix and only partly
+ * parsed. Everything else, including those frames with a different field order, goes through the
+ * client's codec. Confined to one event loop.
  */
 final class ServerText {
 
@@ -30,7 +31,7 @@ final class ServerText {
     return text.getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** Room for the payload of a frame; the same array for all, so one payload at a time. */
+  /** Returns a shared payload buffer, which holds one payload at a time. */
   byte[] scratch(int bytes) {
     if (scratch.length < bytes) {
       scratch = new byte[Integer.highestOneBit(bytes) * 2];
@@ -38,7 +39,7 @@ final class ServerText {
     return scratch;
   }
 
-  /** The objects of one text frame, one a line. */
+  /** Parses the newline-delimited JSON objects of one text frame. */
   void read(byte[] text, int length, FrameListener listener) {
     int from = 0;
     while (from < length) {
@@ -76,8 +77,7 @@ final class ServerText {
     while (at < to && text[at] >= '0' && text[at] <= '9') {
       seq = seq * 10 + text[at++] - '0';
     }
-    // The only free text of a frame, its content, stands after the client_id, or it is not this
-    // shape.
+    // In this frame layout, client_id precedes the content, which is the only free text.
     while (at < to && (text[at] != '"' || !startsWith(text, at, to, CLIENT_ID))) {
       at++;
     }

@@ -21,7 +21,7 @@ import java.net.URI;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The event loops that all connections of a run share. Any thread. */
+/** Opens connections on the event loops shared by a run. Thread-safe. */
 public final class Sockets implements AutoCloseable {
 
   private static final int CONNECT_TIMEOUT_MS = 10_000;
@@ -32,7 +32,7 @@ public final class Sockets implements AutoCloseable {
   private final FastThreadLocal<ServerText> texts;
 
   /**
-   * @param threads event loops; each carries some 100,000 frames a second
+   * @param threads the number of event loops; each handles about 100,000 frames per second
    */
   public Sockets(int threads, MessageIds ids) {
     boolean epoll = Epoll.isAvailable();
@@ -56,17 +56,17 @@ public final class Sockets implements AutoCloseable {
     return texts.get();
   }
 
-  /** One of the loops, each in turn. */
+  /** Returns the next event loop, round-robin. */
   public EventLoop nextLoop() {
     return loops.next();
   }
 
   /**
-   * Connects; whatever becomes of it, the listener hears it.
+   * Connects and reports success or failure to the listener.
    *
-   * @param loop the one that everything of this connection happens on
-   * @param from the address to connect from: one address has some 28,000 ports for one server; null
-   *     for the system's choice
+   * @param loop the event loop for the connection
+   * @param from the source address, which has about 28,000 ports per server, or null to let the
+   *     system choose
    */
   public void connect(EventLoop loop, URI server, @Nullable String from, FrameListener listener) {
     Bootstrap bootstrap =
@@ -77,8 +77,8 @@ public final class Sockets implements AutoCloseable {
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
             .handler(new LeanSocket(this, server, listener));
     if (from != null && Epoll.isAvailable()) {
-      // Else the kernel looks for a port that is free for every server, the longer the more are
-      // taken.
+      // Otherwise the kernel searches for a port that is free for all destinations, which slows
+      // down as ports are used up.
       bootstrap.option(EpollChannelOption.IP_BIND_ADDRESS_NO_PORT, true);
     }
     int port = server.getPort() > 0 ? server.getPort() : 80;

@@ -1,6 +1,6 @@
 /**
- * Connections of the load generator: a socket, its handshake and its frames, and as little else as
- * can be, so that the tool costs less than the server it measures.
+ * Minimal WebSocket and HTTP clients that keep the load generator cheaper than the server it
+ * measures.
  */
 @NullMarked
 package io.kodama.bench.wire;

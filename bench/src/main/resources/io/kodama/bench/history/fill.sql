@@ -1,8 +1,7 @@
--- Messages from one number to another, as if sent one after the other: every so many goes to the one large room, the others
--- to the small rooms in turn, so that in the table the messages of a room lie as far apart as they do in life.
--- 1: from this number, from 0 on; 2: up to this one; 3: the large room; 4: the small rooms; 5: the authors;
--- 6: how many messages there will be; 7: characters of each, where there are no texts; 8: how many texts there are;
--- 9: every so many is the large room's
+-- Inserts a range of messages as if they were sent in order. Every Nth goes to the large room and the rest to the small
+-- rooms in turn, so that a room's rows are scattered as in production.
+-- 1: first message number, zero-based; 2: last message number; 3: the large room; 4: the small rooms; 5: the authors;
+-- 6: total number of messages; 7: message length, if there are no texts; 8: number of texts; 9: N
 INSERT INTO messages (room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at)
 SELECT CASE WHEN i % share = 0 THEN large ELSE small[1 + other % cardinality(small)] END,
        CASE WHEN i % share = 0 THEN 1 + i / share ELSE 1 + other / cardinality(small) END,

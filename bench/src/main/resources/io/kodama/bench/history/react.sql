@@ -1,5 +1,6 @@
--- Gives the messages of the large room what people do to them: two of three have reactions, one in ten begins a thread, one in
--- twenty was edited. 1: the room; 2: its members; 3: up to this seq
+-- Adds changes to the messages of the large room: two in three get reactions, one in ten starts a thread, and one in
+-- twenty is edited.
+-- 1: the room; 2: its members; 3: the last seq to change
 WITH given AS (SELECT ?::bigint AS room, ?::bigint[] AS members, ?::bigint AS up_to),
 changed AS (
   SELECT m.room_id, m.seq, row_number() OVER (ORDER BY m.seq) AS rev, m.accepted_at, given.members,

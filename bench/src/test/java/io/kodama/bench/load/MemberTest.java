@@ -37,7 +37,7 @@ class MemberTest {
   private final MessageIds ids = new MessageIds(UUID.randomUUID());
   private final Ledger ledger = new Ledger(ids);
 
-  /** A server that says there is history, and answers every question for it with the same. */
+  /** A server that announces history but gives the same response to every sync request. */
   private static final class UselessServer implements AutoCloseable {
     private final ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     private final AtomicInteger asked = new AtomicInteger();
@@ -49,7 +49,7 @@ class MemberTest {
                 try (Socket socket = listening.accept()) {
                   serve(socket, answer);
                 } catch (IOException e) {
-                  // the test is over
+                  // The test has finished.
                 }
               });
     }
@@ -81,7 +81,7 @@ class MemberTest {
       in.readUnsignedByte();
       int length = in.readUnsignedByte() & 0x7F;
       length = length == 126 ? in.readUnsignedShort() : length;
-      in.readInt(); // the mask is zero
+      in.readInt(); // the masking key is zero
       return new String(in.readNBytes(length), StandardCharsets.UTF_8);
     }
 

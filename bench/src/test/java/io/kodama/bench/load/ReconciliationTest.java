@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An account must find whatever is wrong: each test breaks one promise. */
+/** Verifies that reconciliation detects each kind of error. Each test violates one guarantee. */
 @Tag("system")
 class ReconciliationTest {
 
@@ -86,7 +86,7 @@ class ReconciliationTest {
     IntStream.of(messages).forEach(alice::acked);
   }
 
-  /** That member hears these messages, from seq 1 on. */
+  /** Delivers the messages to a member, starting at seq 1. */
   private void hears(Member member, int... messages) {
     for (int i = 0; i < messages.length; i++) {
       member.delivered("r1".getBytes(StandardCharsets.UTF_8), 0, 2, i + 1L, messages[i]);

@@ -59,7 +59,7 @@ class HtmlReportTest {
     }
   }
 
-  /** What is cut off at an edge has ink on it. */
+  /** Clipped content would leave non-white pixels on the border. */
   @Test
   void shouldDrawEveryPictureInsideItsFrame() {
     List<Chart> charts = new java.util.ArrayList<>(result(true, 0, 1).charts());

@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** That the short cuts past the codec take the examples in {@code docs/wire} for what they mean. */
+/**
+ * Verifies that the fast paths that bypass the codec agree with the examples in {@code docs/wire}.
+ */
 @Tag("system")
 class WireExamplesTest {
 
@@ -36,7 +38,9 @@ class WireExamplesTest {
     return StreamSupport.stream(cases.spliterator(), false);
   }
 
-  /** But for those that only who asks for them hears; the load generator does not. */
+  /**
+   * Returns the server frames, except the opt-in types that the load generator does not request.
+   */
   static Stream<JsonNode> serverFrames() throws IOException {
     return examples("server-frames.json")
         .filter(
@@ -45,7 +49,7 @@ class WireExamplesTest {
                     .contains(example.path("frame").path("type").asText()));
   }
 
-  /** Plain messages, which are all that the load generator sends. */
+  /** Returns plain messages, the only kind that the load generator sends. */
   static Stream<JsonNode> sends() throws IOException {
     return examples("client-frames.json")
         .map(example -> example.path("frame"))
@@ -53,7 +57,7 @@ class WireExamplesTest {
         .filter(frame -> Stream.of("quote_seq", "thread_seq", "file_ids").noneMatch(frame::has));
   }
 
-  /** What was heard, as far as the load generator looks at it. */
+  /** Records the frame fields that the load generator uses. */
   private static final class Ear implements FrameListener {
     final List<String> heard = new ArrayList<>();
 

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Changes of messages that survive the application and the machine: each is synced to the disk
- * before {@link #add} returns.
+ * A file-backed change store that survives process and machine crashes. Each change is synced to
+ * disk before {@link #add} returns.
  */
 public final class FileChanges implements ChangeStore {
 
@@ -26,10 +26,10 @@ public final class FileChanges implements ChangeStore {
   }
 
   /**
-   * Opens the changes of one device of one user, or creates them.
+   * Opens or creates the change store of one user's device.
    *
-   * @throws IllegalStateException when they are open already, or the file is something else
-   * @throws UncheckedIOException when the file cannot be read or made
+   * @throws IllegalStateException if the file is already open or has a different format
+   * @throws UncheckedIOException if the file cannot be read or created
    */
   public static FileChanges open(Path file) {
     return new FileChanges(file);

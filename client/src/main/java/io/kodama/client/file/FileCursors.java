@@ -12,28 +12,28 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Cursors that survive the application: each is written when it moves, and not synced, so that
- * after a crash of the machine some messages come once more. The file is rewritten when most of it
- * is past. Any thread.
+ * A file-backed cursor store. Each update is written but not synced, so some messages may be
+ * delivered again after a machine crash. The file is compacted when most of it is obsolete.
+ * Thread-safe.
  */
 public final class FileCursors implements Cursors {
 
   private static final String KIND = "KDMCUR1\n";
 
-  /** A file below this is not worth rewriting. */
+  /** Smaller files are not compacted. */
   private static final long SMALL = 256 * 1024;
 
-  /** How many times as long as what is still needed the file may be. */
+  /** The file is compacted when it exceeds its live data by this factor. */
   private static final int WASTE = 4;
 
-  /** What release 1 wrote down has no place among changes. */
+  /** Marks a cursor without a revision, as written by release 1. */
   private static final long UNKNOWN = -1;
 
   private record Place(long seq, long rev) {}
 
   private final Map<String, Place> cursors = new HashMap<>();
 
-  /** Of rooms that have no {@code seq} yet. */
+  /** Revisions of rooms that have no {@code seq} yet. */
   private final Map<String, Long> early = new HashMap<>();
 
   private final RecordLog log;
@@ -44,10 +44,10 @@ public final class FileCursors implements Cursors {
   }
 
   /**
-   * Opens the cursors of one device of one user, or creates them.
+   * Opens or creates the cursor store of one user's device.
    *
-   * @throws IllegalStateException when they are open already, or the file is something else
-   * @throws UncheckedIOException when the file cannot be read or made
+   * @throws IllegalStateException if the file is already open or has a different format
+   * @throws UncheckedIOException if the file cannot be read or created
    */
   public static FileCursors open(Path file) {
     return new FileCursors(file);

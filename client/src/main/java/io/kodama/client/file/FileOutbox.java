@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * An outbox that survives the application and the machine: a message is synced to the disk before
- * {@link #add} returns. A removal is not, since a message that comes back is sent once more as the
- * same message, which changes nothing. The file is rewritten when most of it is past.
+ * A file-backed outbox that survives process and machine crashes. Each message is synced to disk
+ * before {@link #add} returns. Removals are not synced, because resending a message is idempotent.
+ * The file is compacted when most of it is obsolete.
  */
 public final class FileOutbox implements OutboxStore {
 
@@ -30,10 +30,10 @@ public final class FileOutbox implements OutboxStore {
   }
 
   /**
-   * Opens the outbox of one device of one user, or creates it.
+   * Opens or creates the outbox of one user's device.
    *
-   * @throws IllegalStateException when it is open already, or the file is something else
-   * @throws UncheckedIOException when the file cannot be read or made
+   * @throws IllegalStateException if the file is already open or has a different format
+   * @throws UncheckedIOException if the file cannot be read or created
    */
   public static FileOutbox open(Path file) {
     return new FileOutbox(file);
@@ -49,7 +49,10 @@ public final class FileOutbox implements OutboxStore {
     return records.all(FileOutbox::read);
   }
 
-  /** An entry of release 1 ends with the type; now options may follow, by name. */
+  /**
+   * Decodes an entry. In release 1 it ends with the type; later entries may continue with named
+   * options.
+   */
   private static NewPost read(UUID clientId, byte[] entry) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(entry))) {
       String roomId = in.readUTF();
@@ -65,7 +68,7 @@ public final class FileOutbox implements OutboxStore {
               case "in_room" -> message.alsoInRoom();
               case "quiet" -> message.quietly();
               case "file_ids" -> message.withFiles(List.of(value.split(",", -1)));
-              default -> message; // of a later version
+              default -> message; // an option from a later version
             };
       }
       return message;

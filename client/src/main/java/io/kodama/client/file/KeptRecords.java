@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * What waits, by id, in the order added. An addition is synced to the disk; a removal is not, since
- * what comes back is done once more, which changes nothing. The file is rewritten when most of it
- * is past. Not thread-safe.
+ * A file-backed map of pending records by ID, in insertion order. Additions are synced to disk.
+ * Removals are not, because repeating an operation is idempotent. The file is compacted when most
+ * of it is obsolete. Not thread-safe.
  */
 final class KeptRecords implements AutoCloseable {
 
@@ -18,10 +18,10 @@ final class KeptRecords implements AutoCloseable {
   private static final byte REMOVED = 2;
   private static final int HEAD_BYTES = 17;
 
-  /** A file below this is not worth rewriting. */
+  /** Smaller files are not compacted. */
   private static final long SMALL = 64 * 1024;
 
-  /** How many times as long as what is still needed the file may be. */
+  /** The file is compacted when it exceeds its live data by this factor. */
   private static final int WASTE = 4;
 
   private final Map<UUID, byte[]> waiting = new LinkedHashMap<>();
@@ -29,7 +29,7 @@ final class KeptRecords implements AutoCloseable {
   private long neededBytes;
 
   /**
-   * @param kind eight ASCII characters
+   * @param kind the file's magic string of eight ASCII characters
    */
   KeptRecords(Path file, String kind) {
     this.log = new RecordLog(file, kind, this::replay);
@@ -62,7 +62,7 @@ final class KeptRecords implements AutoCloseable {
         .putLong(id.getLeastSignificantBits());
   }
 
-  /** Turns what waits into something. */
+  /** Decodes a record's payload. */
   interface Reading<T> {
     T read(UUID id, byte[] text);
   }

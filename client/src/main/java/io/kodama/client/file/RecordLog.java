@@ -28,12 +28,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An append-only file of records: eight bytes that name its kind, then for each record its length,
- * its CRC-32C, and itself. What a crash has torn off the end does not check out and is cut away at
- * the next opening; what was synced before is never behind it. Not thread-safe.
+ * An append-only record file: eight magic bytes, then the length, CRC-32C and payload of each
+ * record. A torn write at the end fails its checksum and is truncated on the next open; synced
+ * records always precede it. Not thread-safe.
  *
- * <p>Written with {@link RandomAccessFile}, because a {@link FileChannel} is closed under the feet
- * of all when one calling thread is interrupted.
+ * <p>Uses {@link RandomAccessFile}, because a {@link FileChannel} closes for all threads when one
+ * of them is interrupted.
  */
 final class RecordLog implements AutoCloseable {
 
@@ -51,10 +51,10 @@ final class RecordLog implements AutoCloseable {
   private boolean broken;
 
   /**
-   * Opens or creates a file and replays what is in it.
+   * Opens or creates the file and replays its records.
    *
-   * @param kind eight ASCII characters
-   * @throws IllegalStateException when it is open already, or of another kind
+   * @param kind the file's magic string of eight ASCII characters
+   * @throws IllegalStateException if the file is already open or has a different format
    */
   RecordLog(Path file, String kind, Consumer<byte[]> replay) {
     this.file = file.toAbsolutePath();
@@ -99,7 +99,7 @@ final class RecordLog implements AutoCloseable {
     throw new IllegalStateException(file + " is in use");
   }
 
-  /** Checks the kind; one that is cut short is a file that was being made. */
+  /** Verifies the magic bytes. An incomplete prefix means that file creation was interrupted. */
   private void begin() throws IOException {
     byte[] found = new byte[(int) Math.min(MAGIC_BYTES, log.length())];
     log.readFully(found);
@@ -114,7 +114,7 @@ final class RecordLog implements AutoCloseable {
     }
   }
 
-  /** Returns how many bytes of records are good. */
+  /** Replays the valid records and returns their total size in bytes. */
   private long replay(Consumer<byte[]> sink) throws IOException {
     long good = 0;
     try (InputStream stream = Files.newInputStream(file);
@@ -123,7 +123,8 @@ final class RecordLog implements AutoCloseable {
       while (true) {
         int length = in.readInt();
         int crc = in.readInt();
-        if (length < 1 || length > MAX_RECORD) { // a hole of zeros would check out as empty records
+        if (length < 1
+            || length > MAX_RECORD) { // a zero-filled hole would otherwise pass as empty records
           return good;
         }
         byte[] record = new byte[length];
@@ -148,20 +149,20 @@ final class RecordLog implements AutoCloseable {
     }
   }
 
-  /** The length of the file, in bytes. */
+  /** Returns the file size in bytes. */
   long size() {
     return end;
   }
 
-  /** How long the file becomes by a record. */
+  /** Returns the size of a record on disk, including its header. */
   static int sizeOf(byte[] record) {
     return HEAD_BYTES + record.length;
   }
 
   /**
-   * Adds a record; it outlives the process.
+   * Appends a record, which survives a process crash.
    *
-   * @param sync whether it must outlive the machine too, once this returns
+   * @param sync whether it must also survive a machine crash once this method returns
    */
   void append(byte[] record, boolean sync) {
     if (record.length < 1 || record.length > MAX_RECORD) {
@@ -177,7 +178,7 @@ final class RecordLog implements AutoCloseable {
             .put(record)
             .array();
     try {
-      log.seek(end); // over what an append that failed may have left
+      log.seek(end); // overwrite any partial data from a failed append
       log.write(bytes);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write to " + file, e);
@@ -188,7 +189,9 @@ final class RecordLog implements AutoCloseable {
     end += bytes.length;
   }
 
-  /** After a sync that failed nobody knows what is on the disk: nothing more is promised. */
+  /**
+   * Syncs the file. After a failed sync its contents are unknown, so further appends are rejected.
+   */
   private void sync() {
     try {
       log.getFD().sync();
@@ -198,7 +201,9 @@ final class RecordLog implements AutoCloseable {
     }
   }
 
-  /** Replaces all by these records, at once: after a crash there are the old ones or the new. */
+  /**
+   * Atomically replaces all records. After a crash, the file holds either the old or the new ones.
+   */
   void rewrite(List<byte[]> records) {
     Path next = file.resolveSibling(file.getFileName() + ".new");
     try {
@@ -230,7 +235,7 @@ final class RecordLog implements AutoCloseable {
     return new BufferedOutputStream(stream, 64 * 1024);
   }
 
-  /** Makes a new name durable; not every system can, and then it is so anyway. */
+  /** Makes a new directory entry durable. Systems that cannot sync a directory do not need it. */
   private void syncFolder() {
     try (FileChannel folder = FileChannel.open(folder(), StandardOpenOption.READ)) {
       folder.force(true);

@@ -1,6 +1,6 @@
 /**
- * Outbox and cursors on disk, for clients that take up where they were after a restart or a crash.
- * Each is one append-only file in a folder of the application's, open in one process at a time.
+ * File-backed stores that let a client resume after a restart or crash. Each is one append-only
+ * file in an application directory, and only one process can open it at a time.
  */
 @NullMarked
 package io.kodama.client.file;

@@ -4,14 +4,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of a room.
+ * A file attached to a message.
  *
- * @param name as people see it, never a path
- * @param contentType what its bytes are
- * @param size in bytes
- * @param width in pixels, as shown; null for what is not to be looked at
- * @param durationMs how long it plays; null where that is not known
- * @param preview how wide the smaller pictures of it are
+ * @param name the display name, never a path
+ * @param contentType the media type of the content
+ * @param size the size in bytes
+ * @param width the display width in pixels, or null if the file is not visual
+ * @param durationMs the playback duration, or null if unknown
+ * @param preview the widths of the available thumbnails
  */
 public record Attachment(
     String fileId,
@@ -24,6 +24,6 @@ public record Attachment(
     List<Integer> preview) {
 
   public Attachment {
-    preview = preview == null ? List.of() : List.copyOf(preview); // absent on the wire
+    preview = preview == null ? List.of() : List.copyOf(preview); // the field may be absent in JSON
   }
 }

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What people can press below a message; the program that sent it hears who did.
+ * A button below a message. The bot that sent the message is notified of each press.
  *
- * @param id of 1 to 64 characters, another one for each of a message
- * @param label of 1 to 64 characters
- * @param style {@code primary}, {@code danger}, or null
+ * @param id 1 to 64 characters, unique within the message
+ * @param label 1 to 64 characters
+ * @param style {@code primary}, {@code danger} or null
  */
 public record Button(
     String id, String label, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String style) {}

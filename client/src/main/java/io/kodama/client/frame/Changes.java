@@ -3,8 +3,8 @@ package io.kodama.client.frame;
 import java.util.List;
 
 /**
- * What brings a reader of a room from one {@code rev} to another: the present state of each message
- * that was changed between them, ascending by {@code rev}.
+ * A batch of changes between two revisions of a room: the current state of each changed message, in
+ * ascending {@code rev} order.
  */
 public final class Changes {
 
@@ -26,12 +26,15 @@ public final class Changes {
     return roomId;
   }
 
-  /** Who stands before it lacks changes; who stands at {@link #rev} or after it has these. */
+  /**
+   * Returns the starting revision. A reader before it is missing earlier changes; a reader at or
+   * after {@link #rev} already has these.
+   */
   public long afterRev() {
     return afterRev;
   }
 
-  /** Where the reader stands then. */
+  /** Returns the reader's revision after applying this batch. */
   public long rev() {
     return rev;
   }
@@ -40,7 +43,7 @@ public final class Changes {
     return posts;
   }
 
-  /** Whether the room is known to stand further on. */
+  /** Returns whether the room is known to have later changes. */
   public boolean hasMore() {
     return hasMore;
   }

@@ -3,17 +3,17 @@ package io.kodama.client.frame;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a client says on a live connection. */
+/** A frame that a client sends over the WebSocket. */
 public sealed interface ClientFrame {
 
   /**
-   * The first frame; again on an open connection, with a fresh token, it renews the session.
+   * The first frame of a connection. Sending it again with a fresh token renews the session.
    *
-   * @param batch whether the server may put several objects, separated by line feeds, in one frame
+   * @param batch whether the server may put several newline-separated objects in one frame
    */
   record Hello(String token, String deviceId, boolean batch) implements ClientFrame {
 
-    /** Without the token, so that a log cannot hold it. */
+    /** Omits the token to keep it out of logs. */
     @Override
     public String toString() {
       return "Hello[deviceId=" + deviceId + "]";
@@ -21,30 +21,33 @@ public sealed interface ClientFrame {
   }
 
   /**
-   * @param clientId a UUID in canonical form; repeated as it is until there is an ack
+   * @param clientId a UUID in canonical form, reused for every retry until the ack
    */
   record Send(String clientId, String roomId, String content, String messageType)
       implements ClientFrame {}
 
-  /** Asks for the messages after {@code afterSeq}; {@code limit} 1..200. */
+  /** Requests up to {@code limit} messages (1 to 200) after {@code afterSeq}. */
   record Sync(String roomId, long afterSeq, int limit) implements ClientFrame {}
 
   /** Moves the read marker forward. */
   record Read(String roomId, long seq) implements ClientFrame {}
 
-  /** The device has the room's messages up to one: its user need not be notified elsewhere. */
+  /**
+   * Reports that the device has the room's messages up to {@code seq}, so the user needs no other
+   * notification.
+   */
   record Delivered(String roomId, long seq) implements ClientFrame {}
 
   record Typing(String roomId, boolean isTyping) implements ClientFrame {}
 
-  /** Replaces the list of users whose presence this connection is told. */
+  /** Replaces the list of users whose presence this connection receives. */
   record WatchPresence(List<String> userIds) implements ClientFrame {
     public WatchPresence {
       userIds = List.copyOf(userIds);
     }
   }
 
-  /** Replaces the list of rooms whose live events this connection is told. */
+  /** Replaces the list of rooms whose live events this connection receives. */
   record Watch(List<String> roomIds) implements ClientFrame {
     public Watch {
       roomIds = List.copyOf(roomIds);
@@ -52,15 +55,15 @@ public sealed interface ClientFrame {
   }
 
   /**
-   * Something for everybody who watches the room.
+   * Sends a live event to all watchers of the room.
    *
-   * @param data JSON
+   * @param data the payload as JSON
    */
   record Event(String roomId, String name, String data, @Nullable Keep keep)
       implements ClientFrame {
 
     /**
-     * @throws IllegalArgumentException when the data are not JSON
+     * @throws IllegalArgumentException if the data is not valid JSON
      */
     public Event {
       data = JsonText.of(data);

@@ -2,7 +2,7 @@ package io.kodama.client.frame;
 
 import java.util.Locale;
 
-/** What an {@code error} frame says; the wire form is the name in lower case. */
+/** The code of an {@code error} frame. The wire form is the name in lower case. */
 public enum ErrorCode {
   BAD_REQUEST(false),
   NOT_MEMBER(false),
@@ -11,9 +11,9 @@ public enum ErrorCode {
   BUSY(true),
   NOT_FOUND(false),
   NOT_ALLOWED(false),
-  /** The server failed; whether the request took effect is unknown, repeating it is safe. */
+  /** The server failed. The request may or may not have taken effect, and is safe to retry. */
   INTERNAL(true),
-  /** A word this version does not know; treated as temporary, since repeating a send is safe. */
+  /** A code unknown to this version. Treated as temporary, because a send is safe to retry. */
   UNKNOWN(true);
 
   private final boolean temporary;
@@ -22,12 +22,12 @@ public enum ErrorCode {
     this.temporary = temporary;
   }
 
-  /** Whether the same request may succeed later. */
+  /** Returns whether the same request may succeed later. */
   public boolean temporary() {
     return temporary;
   }
 
-  /** The code of a wire word; {@link #UNKNOWN} for one this version does not know. */
+  /** Returns the code for a wire value, or {@link #UNKNOWN} if it is not recognized. */
   public static ErrorCode of(String wire) {
     for (ErrorCode code : values()) {
       if (code.name().toLowerCase(Locale.ROOT).equals(wire)) {

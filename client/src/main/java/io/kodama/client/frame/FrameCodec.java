@@ -14,24 +14,24 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Between frames and their JSON text, by streaming: no tree is built, and fields may come in any
- * order. Stateless; any thread.
+ * A streaming JSON codec for frames. It builds no tree and accepts fields in any order. Stateless
+ * and thread-safe.
  */
 public final class FrameCodec {
 
   private static final JsonFactory JSON = new JsonFactory();
 
-  /** The text of one frame. */
+  /** Encodes a frame as a JSON string. */
   public String encode(ClientFrame frame) {
     return new String(encodeUtf8(frame), StandardCharsets.UTF_8);
   }
 
-  /** The text of one frame, as it goes over the wire. */
+  /** Encodes a frame as UTF-8 JSON. */
   public byte[] encodeUtf8(ClientFrame frame) {
     return encode(out -> writeFields(frame, out));
   }
 
-  /** A hello that asks to hear what becomes of messages too. */
+  /** Encodes a {@code hello} that also subscribes to message changes. */
   public byte[] encodeWithChanges(ClientFrame.Hello hello) {
     return encode(
         out -> {
@@ -40,7 +40,7 @@ public final class FrameCodec {
         });
   }
 
-  /** The {@code send} of a message, with all that is said about it. */
+  /** Encodes the {@code send} frame of a message with all its options. */
   public byte[] encodePost(NewPost post) {
     return encode(
         out -> {
@@ -84,11 +84,11 @@ public final class FrameCodec {
   }
 
   /**
-   * Parses the text of one WebSocket message, which holds one object or several separated by line
-   * feeds, and hands each over in order.
+   * Parses one WebSocket message of one or more newline-separated objects, and passes each frame to
+   * the sink in order.
    *
-   * @throws FrameException when it is not JSON objects with a {@code type} and the fields that type
-   *     needs; objects before the bad one have been handed over
+   * @throws FrameException if an object is not JSON, has no {@code type} or lacks a required field;
+   *     earlier objects have already been passed on
    */
   public void parse(String text, Consumer<? super ServerFrame> sink) {
     try (JsonParser in = JSON.createParser(text)) {
@@ -98,7 +98,7 @@ public final class FrameCodec {
     }
   }
 
-  /** The same of the text as it came over the wire; what is not UTF-8 is not a frame. */
+  /** Parses one WebSocket message from UTF-8 bytes. Invalid UTF-8 is rejected. */
   public void parse(byte[] utf8, Consumer<? super ServerFrame> sink) {
     try (JsonParser in = JSON.createParser(utf8)) {
       parse(in, sink);
@@ -114,8 +114,8 @@ public final class FrameCodec {
   }
 
   /**
-   * The same for clients that know what becomes of messages: with all that is known of each, and
-   * with the changes that the other way to parse leaves out.
+   * Parses one WebSocket message for clients that support message changes. Includes the full state
+   * of each message and the change frames that the other methods omit.
    */
   public void parsePosts(byte[] utf8, FrameHandler handler) {
     try (JsonParser in = JSON.createParser(utf8)) {

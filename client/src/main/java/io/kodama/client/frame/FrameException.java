@@ -1,6 +1,6 @@
 package io.kodama.client.frame;
 
-/** The server sent what is not a frame of the protocol. */
+/** Indicates that the server sent an invalid frame. */
 public final class FrameException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The known fields of one object on its way to a frame or a message. */
+/** The parsed fields of one JSON object, before conversion to a frame or message. */
 final class FrameFields {
 
-  /** Which fields that hold more than a scalar are read; the others are skipped. */
+  /** Selects which array and object fields are parsed. The others are skipped. */
   enum Extent {
-    /** What release 1 knows. */
+    /** The fields of release 1. */
     PLAIN,
-    /** What becomes of messages too, and live events, whose data are kept as text. */
+    /** Also message changes and live events, whose data is kept as JSON text. */
     POSTS
   }
 
@@ -29,7 +29,7 @@ final class FrameFields {
 
   private record Numbers(List<Integer> all) {}
 
-  /** Lists of objects in a message. */
+  /** The message fields that hold arrays of objects. */
   private static final Set<String> OBJECTS = Set.of("reactions", "mentions", "files", "buttons");
 
   private final Extent extent;
@@ -39,7 +39,7 @@ final class FrameFields {
     this.extent = extent;
   }
 
-  /** Reads from START_OBJECT to its END_OBJECT; what is unknown is skipped. */
+  /** Reads from START_OBJECT to the matching END_OBJECT, skipping unknown structures. */
   static FrameFields read(JsonParser in, Extent extent) throws IOException {
     FrameFields fields = new FrameFields(extent);
     while (in.nextToken() != JsonToken.END_OBJECT) {
@@ -66,7 +66,7 @@ final class FrameFields {
     return fields;
   }
 
-  /** A number past 64 bits can only be in a field that is unknown, and is skipped with it. */
+  /** Skips numbers larger than 64 bits, which can occur only in unknown fields. */
   private void putNumber(String name, JsonParser in) throws IOException {
     if (in.getNumberType() != JsonParser.NumberType.BIG_INTEGER) {
       values.put(name, in.getLongValue());
@@ -133,7 +133,7 @@ final class FrameFields {
     return values.get(name) instanceof Numbers(List<Integer> all) ? all : List.of();
   }
 
-  /** The objects of a list; none when it is absent. */
+  /** Returns the objects in an array field, or an empty list if it is absent. */
   List<FrameFields> objects(String name) {
     return values.get(name) instanceof Objects(List<FrameFields> all) ? all : List.of();
   }

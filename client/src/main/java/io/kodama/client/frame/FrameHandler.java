@@ -4,27 +4,26 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hears what a server says to a client that knows what becomes of messages. Each frame comes to one
- * of these methods; later versions may have more.
+ * Receives server frames for a client that supports message changes. Each frame goes to one method.
+ * Later versions may add methods.
  */
 public interface FrameHandler {
 
-  /** A new message, live. */
+  /** Called for a new live message. */
   default void onPost(Post post) {}
 
-  /** The answer to a {@code sync}. */
+  /** Called with the response to a {@code sync}. */
   default void onPage(String roomId, PostPage page) {}
 
   default void onChanges(Changes changes) {}
 
   /**
-   * @param revs where changes of messages stand in the rooms of the welcome; empty when the server
-   *     knows none
+   * @param revs the change revision of each room in the welcome; empty if the server reports none
    */
   default void onWelcome(ServerFrame.Welcome welcome, Map<String, Long> revs) {}
 
   /**
-   * @param rev where changes of messages stand in the room, when the server says it
+   * @param rev the room's change revision, if the server reports it
    */
   default void onRoom(ServerFrame.RoomChange change, @Nullable Long rev) {}
 
@@ -32,6 +31,6 @@ public interface FrameHandler {
 
   default void onEvent(LiveEvent event) {}
 
-  /** Any other frame. */
+  /** Called for any other frame. */
   default void onOther(ServerFrame frame) {}
 }

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** From the fields of an object to the frame that it is. */
+/** Converts parsed fields to frames. */
 final class FrameReader {
 
   private FrameReader() {}
 
-  /** As release 1 has it: messages without what became of them. */
+  /** Returns the frame in its release 1 form, without message changes. */
   static ServerFrame frame(FrameFields in) {
     String type = in.text("type");
     return switch (type) {
@@ -36,7 +36,7 @@ final class FrameReader {
     };
   }
 
-  /** With all that is known of each message. */
+  /** Passes the frame to the handler, with the full state of each message. */
   static void tell(FrameFields in, FrameHandler handler) {
     switch (in.text("type")) {
       case "message" -> handler.onPost(post(in));

@@ -8,14 +8,14 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 
-/** JSON that is the application's, and goes through here as text. */
+/** Handles application JSON that passes through the client as text. */
 final class JsonText {
 
   private static final JsonFactory JSON = new JsonFactory();
 
   private JsonText() {}
 
-  /** The value at which a parser stands, without white space between its parts. */
+  /** Returns the parser's current value as compact JSON. */
   static String read(JsonParser in) throws IOException {
     StringWriter text = new StringWriter();
     try (JsonGenerator out = JSON.createGenerator(text)) {
@@ -25,9 +25,9 @@ final class JsonText {
   }
 
   /**
-   * The same value, without white space between its parts.
+   * Returns the value as compact JSON.
    *
-   * @throws IllegalArgumentException when it is not one value of JSON
+   * @throws IllegalArgumentException if the text is not exactly one JSON value
    */
   static String of(String json) {
     try (JsonParser in = JSON.createParser(json)) {

@@ -2,12 +2,12 @@ package io.kodama.client.frame;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** How long a live event stays in its room, for those who come later. */
+/** How long the server retains a live event for later subscribers. */
 public enum Keep {
-  /** The newest of its name, for a day. */
+  /** The latest event with this name is retained for a day. */
   @JsonProperty("last")
   LAST("last"),
-  /** The newest of its name and connection, until that connection ends. */
+  /** The latest event with this name and connection is retained until that connection ends. */
   @JsonProperty("here")
   HERE("here");
 
@@ -21,7 +21,7 @@ public enum Keep {
     return wire;
   }
 
-  /** What a later version may say is kept too, so it is taken for the first. */
+  /** Maps unknown values from later versions to {@link #LAST}, because they also mean retained. */
   static Keep of(String wire) {
     return wire.equals(HERE.wire) ? HERE : LAST;
   }

@@ -4,14 +4,15 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that passed in a room, or is so for now.
+ * A live event in a room: either transient or a retained value.
  *
- * @param name {@code watchers} is the server's: its data is how many connections watch the room
- * @param data JSON, as its sender wrote it but for white space
- * @param userId null when the application's backend or the server said it
- * @param from the sender's connection: the {@code sessionId} of its welcome; null as {@code userId}
+ * @param name the event name; the server sends {@code watchers}, whose data is the number of
+ *     watching connections
+ * @param data the sender's JSON, without insignificant whitespace
+ * @param userId the sender, or null for the application's backend or the server
+ * @param from the {@code sessionId} of the sender's connection; null whenever {@code userId} is
  * @param timestamp null for {@code watchers}
- * @param missed how many events were left out before this one, because this client reads too slowly
+ * @param missed the number of events dropped before this one because this client reads too slowly
  */
 public record LiveEvent(
     String roomId,
@@ -23,7 +24,7 @@ public record LiveEvent(
     @Nullable Instant timestamp,
     long missed) {
 
-  /** Whether it says that a kept value is there no more. */
+  /** Returns whether this event removes a retained value. */
   public boolean isGone() {
     return data.equals("null");
   }

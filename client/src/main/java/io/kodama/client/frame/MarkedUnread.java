@@ -1,9 +1,9 @@
 package io.kodama.client.frame;
 
 /**
- * The user marked messages of a room as unread: the marker is back at one.
+ * Reports that the user marked messages as unread, which moved the read marker back.
  *
  * @param readSeq the last message that counts as read
- * @param unread how many do not
+ * @param unread the number of unread messages
  */
 public record MarkedUnread(String roomId, long readSeq, long unread) {}

@@ -3,10 +3,10 @@ package io.kodama.client.frame;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who is named in a message.
+ * A mention in a message.
  *
- * @param from the first place of the name in its content, in Unicode code points
- * @param to the place after the name
- * @param userId null for everybody in the room
+ * @param from the start offset in the content, in Unicode code points
+ * @param to the exclusive end offset
+ * @param userId the mentioned user, or null for all room members
  */
 public record Mention(int from, int to, @Nullable String userId) {}

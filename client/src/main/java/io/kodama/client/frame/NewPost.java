@@ -9,8 +9,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message to be sent: its text, and how it stands to others. Immutable: each method that changes
- * something gives another one. Later versions may know more.
+ * A message to send, with its content and options. Immutable: each modifier returns a copy. Later
+ * versions may add options.
  */
 public final class NewPost {
 
@@ -25,7 +25,7 @@ public final class NewPost {
   private final String content;
   private final String messageType;
 
-  /** As they go over the wire: numbers, true, and a list of texts. */
+  /** The options in wire form: numbers, true, or a list of strings. */
   private final Map<String, Object> options;
 
   private NewPost(
@@ -41,29 +41,29 @@ public final class NewPost {
     this.options = options;
   }
 
-  /** A text for a room, as a message of its own. */
+  /** Returns a text message for a room, with a new client ID. */
   public static NewPost to(String roomId, String content) {
     return new NewPost(UUID.randomUUID(), roomId, content, "text", Map.of());
   }
 
-  /** With an id of the caller's own: what is sent again with the same one is the same message. */
+  /** Returns a copy with the given client ID. Sends with the same ID are idempotent. */
   public NewPost withClientId(UUID id) {
     return new NewPost(id, roomId, content, messageType, options);
   }
 
-  /** Of another type than {@code text}. */
+  /** Returns a copy with a message type other than {@code text}. */
   public NewPost withType(String type) {
     return new NewPost(clientId, roomId, content, type, options);
   }
 
-  /** As an answer to a message of the same room, which is shown with it. */
+  /** Returns a copy that replies to and quotes a message of the same room. */
   public NewPost quoting(long seq) {
     return with(QUOTE_SEQ, seq);
   }
 
   /**
-   * In the thread that a message begins, or in which it stands. The room does not show it, except
-   * with {@link #alsoInRoom}.
+   * Returns a copy in the thread that the given message starts or belongs to. It appears in the
+   * room only with {@link #alsoInRoom}.
    */
   public NewPost inThread(long seq) {
     return with(THREAD_SEQ, seq);
@@ -73,14 +73,14 @@ public final class NewPost {
     return with(IN_ROOM, true);
   }
 
-  /** Unread for nobody, and no reason to notify. */
+  /** Returns a copy that does not count as unread and triggers no notifications. */
   public NewPost quietly() {
     return with(QUIET, true);
   }
 
   /**
-   * With files that the sender sent to the room before, at most ten, for no other message. The
-   * content may be empty then.
+   * Returns a copy with up to ten attachments, which the sender has uploaded to the room and not
+   * used in another message. The content may then be empty.
    */
   public NewPost withFiles(List<String> fileIds) {
     return with(FILE_IDS, List.copyOf(fileIds));
@@ -116,7 +116,7 @@ public final class NewPost {
     return (Long) options.get(THREAD_SEQ);
   }
 
-  /** Whether the room shows it although it stands in a thread. */
+  /** Returns whether this thread reply also appears in the room. */
   public boolean inRoom() {
     return options.containsKey(IN_ROOM);
   }
@@ -125,14 +125,14 @@ public final class NewPost {
     return options.containsKey(QUIET);
   }
 
-  /** Of the files that it has. */
+  /** Returns the IDs of the attached files. */
   public List<String> fileIds() {
     return options.get(FILE_IDS) instanceof List<?> ids
         ? ids.stream().map(String.class::cast).toList()
         : List.of();
   }
 
-  /** What was said about it besides text and type, by its names on the wire. */
+  /** Returns all options except content and type, keyed by their wire names. */
   public Map<String, Object> options() {
     return options;
   }

@@ -7,23 +7,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message as it is now: edited, reacted to, answered, pinned, deleted. Of two states of a message
- * the one with the higher {@link #rev} holds; {@link #updated} finds it. Later versions may know
- * more of a message.
+ * A message with its current state: edits, reactions, replies, pin and deletion. Of two states of a
+ * message, the one with the higher {@link #rev} wins; see {@link #updated}. Later versions may add
+ * properties.
  *
- * <p>Jackson writes and reads it as it goes over the wire.
+ * <p>Jackson serializes it in the wire format.
  */
 @JsonSerialize(using = PostJson.Writer.class)
 @JsonDeserialize(using = PostJson.Reader.class)
 public final class Post {
 
-  /** The type of a message that was deleted. */
+  /** The type of a deleted message. */
   public static final String DELETED_TYPE = "deleted";
 
-  /** What stands in it, for whoever does not know the type. */
+  /** The content of a deleted message, as a fallback for clients that do not know the type. */
   public static final String DELETED_CONTENT = "—";
 
-  /** The type of a message that is nothing but its files, whose names stand in it. */
+  /** The type of a message that has only attachments. Its content lists the file names. */
   public static final String FILE_TYPE = "file";
 
   private record State(
@@ -47,12 +47,12 @@ public final class Post {
     this.state = state;
   }
 
-  /** A message to which nothing has happened, to be given what has. */
+  /** Returns a builder that starts from an unchanged message. */
   public static Builder of(Message message) {
     return new Builder(message);
   }
 
-  /** The same, to be changed. */
+  /** Returns a builder initialized with this state. */
   public Builder toBuilder() {
     Builder builder = new Builder(state.message);
     builder.rev = state.rev;
@@ -70,7 +70,7 @@ public final class Post {
     return builder;
   }
 
-  /** Its text as it is now, and what never changes. */
+  /** Returns the message's current content and its immutable fields. */
   public Message message() {
     return state.message;
   }
@@ -83,7 +83,7 @@ public final class Post {
     return state.message.seq();
   }
 
-  /** The room's {@code rev} that its last change gave it; 0 when it was never changed. */
+  /** Returns the room revision of its last change, or 0 if it was never changed. */
   public long rev() {
     return state.rev;
   }
@@ -92,64 +92,64 @@ public final class Post {
     return state.editedAt;
   }
 
-  /** Null when it is not pinned. */
+  /** Returns when the message was pinned, or null if it is not pinned. */
   public @Nullable Instant pinnedAt() {
     return state.pinnedAt;
   }
 
-  /** Whether nothing is left of what it said. */
+  /** Returns whether the message was deleted. */
   public boolean isDeleted() {
     return state.message.messageType().equals(DELETED_TYPE);
   }
 
-  /** In the order of their first use. */
+  /** Returns the reactions in order of first use. */
   public List<Reaction> reactions() {
     return state.reactions;
   }
 
-  /** The message of this room that it answers. */
+  /** Returns the {@code seq} of the quoted message, or null. */
   public @Nullable Long quoteSeq() {
     return state.quoteSeq;
   }
 
-  /** The message that begins the thread in which it stands. */
+  /** Returns the {@code seq} of the root of its thread, or null. */
   public @Nullable Long threadSeq() {
     return state.threadSeq;
   }
 
-  /** Whether the room shows it, not only its thread. */
+  /** Returns whether the message appears in the room, not only in its thread. */
   public boolean inRoom() {
     return state.threadSeq == null || state.inRoom;
   }
 
-  /** Whether it neither counts as unread nor notifies anybody. */
+  /** Returns whether the message is excluded from unread counts and notifications. */
   public boolean quiet() {
     return state.quiet;
   }
 
-  /** What was answered in the thread that it begins; null when it begins none. */
+  /** Returns the summary of the thread that this message starts, or null if there is none. */
   public @Nullable Replies replies() {
     return state.replies;
   }
 
-  /** Who is named where in it. */
+  /** Returns the mentions and their positions. */
   public List<Mention> mentions() {
     return state.mentions;
   }
 
-  /** What it has besides its text. */
+  /** Returns the attachments. */
   public List<Attachment> files() {
     return state.files;
   }
 
-  /** What people can press below it. */
+  /** Returns the buttons shown below the message. */
   public List<Button> buttons() {
     return state.buttons;
   }
 
   /**
-   * The newer of this state and another of the same message. Where that does not say whether a
-   * reaction is the reader's own, it is as it was.
+   * Returns the newer of this state and another state of the same message. If the newer state omits
+   * whether a reaction is the user's own, the previous value is kept.
    */
   public Post updated(Post other) {
     if (other.rev() <= rev()) {
@@ -182,7 +182,7 @@ public final class Post {
     return "Post" + state.toString().substring("State".length());
   }
 
-  /** What is known of a message; everything but the message itself may be left out. */
+  /** Builds a message state. Only the message itself is required. */
   public static final class Builder {
 
     private Message message;
@@ -238,7 +238,7 @@ public final class Post {
       return this;
     }
 
-    /** Of a reply in a thread: whether the room shows it too. */
+    /** Sets whether a thread reply also appears in the room. */
     public Builder inRoom(boolean shown) {
       this.inRoom = shown;
       return this;

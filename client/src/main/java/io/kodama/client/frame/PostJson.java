@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link Post} as it goes over the wire, for Jackson's mappers. */
+/** The Jackson serializer and deserializer for the wire format of a {@link Post}. */
 final class PostJson {
 
   private PostJson() {}
@@ -43,7 +43,7 @@ final class PostJson {
 
     private static final long serialVersionUID = 1L;
 
-    /** With milliseconds, also where there are none. */
+    /** Always prints milliseconds, even if they are zero. */
     private static final DateTimeFormatter TIME =
         new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 

@@ -2,7 +2,7 @@ package io.kodama.client.frame;
 
 import java.util.List;
 
-/** Messages of one room as they are now, ascending by {@code seq}. */
+/** A page of one room's messages in their current state, in ascending {@code seq} order. */
 public final class PostPage {
 
   private final List<Post> posts;
@@ -25,24 +25,24 @@ public final class PostPage {
   }
 
   /**
-   * Where the room stood before these were read: they and all changes after it are the present.
-   * Pages that are put together stand at the lowest of theirs.
+   * Returns the room's revision before the page was read. Applying all later changes gives the
+   * current state. When merging pages, use the lowest revision.
    */
   public long rev() {
     return rev;
   }
 
-  /** Whether there are more in the direction that was asked for. */
+  /** Returns whether there are more messages in the requested direction. */
   public boolean hasMore() {
     return hasMore;
   }
 
-  /** Of a page around a message: whether there are older ones. */
+  /** For a page around a message, returns whether there are older messages. */
   public boolean hasBefore() {
     return hasBefore;
   }
 
-  /** Of a page around a message: whether there are newer ones. */
+  /** For a page around a message, returns whether there are newer messages. */
   public boolean hasAfter() {
     return hasAfter;
   }

@@ -4,12 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One reaction to a message, by everybody who has it.
+ * One reaction to a message, aggregated over all users.
  *
  * @param reaction an emoji or a word
- * @param userIds the last three who reacted, the last first
- * @param mine whether the reader is among all who did; null where a change does not say, because it
- *     is as it was
+ * @param userIds the three most recent users, newest first
+ * @param mine whether the current user has this reaction; null in a change that leaves it unchanged
  */
 public record Reaction(String reaction, int count, List<String> userIds, @Nullable Boolean mine) {
 

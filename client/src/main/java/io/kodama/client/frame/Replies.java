@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What was answered in a thread; deleted replies do not count.
+ * A summary of a thread's replies, excluding deleted ones.
  *
- * @param userIds the last three who answered
+ * @param userIds the three most recent users who replied
  */
 public record Replies(int count, long lastSeq, Instant lastAt, List<String> userIds) {
 

@@ -5,17 +5,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the server says on a live connection. Later releases add frames: a {@code switch} over these
- * needs a {@code default}.
+ * A frame that the server sends over the WebSocket. Later releases add frame types, so a {@code
+ * switch} needs a {@code default}.
  */
 public sealed interface ServerFrame {
 
   /**
-   * @param heartbeatMs how long the connection may be silent, either way, before somebody pings;
-   *     twice as long ends it
-   * @param maxContent the longest content in code points
-   * @param rooms the 1,000 most recently active rooms of the user
-   * @param moreRooms whether there are others, to be read from {@code GET /rooms}
+   * @param heartbeatMs the idle time in either direction after which a ping is sent; the connection
+   *     closes after twice this time
+   * @param maxContent the maximum content length in code points
+   * @param rooms the user's 1,000 most recently active rooms
+   * @param moreRooms whether there are more rooms, available from {@code GET /rooms}
    */
   record Welcome(
       String userId,
@@ -28,16 +28,16 @@ public sealed interface ServerFrame {
       boolean moreRooms)
       implements ServerFrame {}
 
-  /** Where a room stands, and how far the user has read. */
+  /** A room's last sequence number and the user's read position. */
   record RoomPosition(String roomId, long lastSeq, long readSeq) {}
 
-  /** The message can no longer be lost. */
+  /** Confirms that a message is durable. */
   record Ack(String clientId, @Nullable Instant timestamp) implements ServerFrame {}
 
-  /** A page of history, ascending by {@code seq}. */
+  /** A page of history, in ascending {@code seq} order. */
   record SyncPage(String roomId, List<Message> messages, boolean hasMore) implements ServerFrame {}
 
-  /** A new message, live. */
+  /** A new live message. */
   record Live(Message message) implements ServerFrame {}
 
   record Read(String roomId, String userId, long seq) implements ServerFrame {}
@@ -49,13 +49,13 @@ public sealed interface ServerFrame {
       implements ServerFrame {}
 
   /**
-   * Membership or data of a room changed for this user.
+   * Reports a change to a room or its membership.
    *
    * @param change {@code added}, {@code removed}, {@code updated} or {@code deleted}
-   * @param lastSeq where the room stands, when the server says it
-   * @param name what the room is called now; null for a direct one, and where only a member changed
-   * @param userId whose role changed; null where it is the room
-   * @param role what that is now
+   * @param lastSeq the room's last sequence number, if the server reports it
+   * @param name the room's current name; null for a direct room or a member change
+   * @param userId the member whose role changed; null for a change to the room
+   * @param role the member's new role
    */
   record RoomChange(
       String roomId,
@@ -71,17 +71,20 @@ public sealed interface ServerFrame {
     }
   }
 
-  /** The server is about to go away: reconnect after that long, jitter is already in it. */
+  /**
+   * Asks the client to reconnect after the delay, which already includes jitter, because the server
+   * is shutting down.
+   */
   record Reconnect(long afterMs) implements ServerFrame {}
 
   record Pong(@Nullable Instant timestamp) implements ServerFrame {}
 
   /**
-   * A refusal.
+   * An error frame.
    *
-   * @param clientId the {@code send} it answers; null for any other frame
-   * @param roomId the room it is about, when the server says it
-   * @param name of the live event it answers; null for any other frame
+   * @param clientId the ID of the rejected {@code send}, or null for other frames
+   * @param roomId the affected room, if the server reports it
+   * @param name the name of the rejected live event, or null for other frames
    */
   record Refusal(
       ErrorCode code,
@@ -104,6 +107,6 @@ public sealed interface ServerFrame {
     }
   }
 
-  /** A type this version does not know; to be ignored. */
+  /** A frame type unknown to this version. Ignore it. */
   record Unknown(String type) implements ServerFrame {}
 }

@@ -1,7 +1,6 @@
 /**
- * The frames of the wire protocol as values, and the codec between them and JSON text. Nothing here
- * knows a connection: whoever holds one encodes what it sends and parses what it hears. All types
- * are immutable or stateless and may be used on any thread.
+ * The frames of the wire protocol and their JSON codec, independent of any connection. All types
+ * are immutable or stateless, and thread-safe.
  */
 @NullMarked
 package io.kodama.client.frame;

@@ -2,5 +2,5 @@ package io.kodama.client.http;
 
 import java.time.Instant;
 
-/** A message is as safe as an {@code ack} on a live connection makes it. */
+/** Confirms that a message is durable, like an {@code ack} on the WebSocket. */
 public record Accepted(String clientId, String status, Instant timestamp) {}

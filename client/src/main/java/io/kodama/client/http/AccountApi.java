@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The caller's own account: where it is signed in, and what it is notified of. Threading as {@link
+ * Manages the caller's account: sessions, devices and notifications. Threading is as in {@link
  * KodamaApi}.
  */
 public final class AccountApi {
@@ -15,7 +15,7 @@ public final class AccountApi {
     this.calls = calls;
   }
 
-  /** Where the caller is signed in, the sign-in used last first. */
+  /** Returns the caller's sessions, most recently used first. */
   public List<SignIn> signIns() {
     return calls.call("GET", "/auth/sign-ins", null, SignIns.class).signIns();
   }
@@ -24,27 +24,30 @@ public final class AccountApi {
     calls.call("DELETE", "/auth/sign-ins/" + Query.encode(signInId), null);
   }
 
-  /** All but the one that these calls are made with. */
+  /** Revokes all sessions except the current one. */
   public void endOtherSignIns() {
     calls.call("DELETE", "/auth/sign-ins", null);
   }
 
-  /** Ends all other sign-ins too. */
+  /** Changes the password and revokes all other sessions. */
   public void changePassword(String password, String newPassword) {
     calls.call("PUT", "/auth/password", Map.of("password", password, "new_password", newPassword));
   }
 
-  /** How this server can notify devices. */
+  /** Returns the push notification services that the server supports. */
   public PushOffer pushOffer() {
     return calls.call("GET", "/push", null, PushOffer.class);
   }
 
-  /** Where the caller is signed in or notified. */
+  /** Returns the caller's devices that have a session or a push subscription. */
   public List<Device> devices() {
     return calls.call("GET", "/devices", null, Devices.class).devices();
   }
 
-  /** Has a device notified of what no device shows, until its sign-in ends. */
+  /**
+   * Registers a device for push notifications about messages that no device has received. The
+   * registration ends with its session.
+   */
   public void notify(String deviceId, PushAddress address) {
     calls.call("PUT", push(deviceId), address);
   }
@@ -53,7 +56,7 @@ public final class AccountApi {
     calls.call("DELETE", push(deviceId), null);
   }
 
-  /** What the caller wants to be notified of, where a room says nothing else. */
+  /** Returns the caller's default notification settings, which rooms can override. */
   public NotificationSettings notifications() {
     return calls.call("GET", "/users/me/notifications", null, NotificationSettings.class);
   }

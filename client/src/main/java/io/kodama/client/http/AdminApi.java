@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls for administrators, and for an application's own backend that embeds chat. Threading as
+ * The API for administrators and for application backends that embed Kodama. Threading is as in
  * {@link KodamaApi}.
  */
 public final class AdminApi {
@@ -17,7 +17,10 @@ public final class AdminApi {
     this.calls = calls;
   }
 
-  /** Up to 10,000, in the same order; one that exists is returned as it is. */
+  /**
+   * Creates up to 10,000 users and returns them in the same order. Existing users are returned as
+   * they are.
+   */
   public List<User> createUsers(List<NewUser> users) {
     return calls.call("POST", "/admin/users", Map.of("users", users), Users.class).users();
   }
@@ -32,7 +35,10 @@ public final class AdminApi {
     return calls.call("POST", "/admin/users", body, Users.class).users();
   }
 
-  /** Up to 10,000; without {@code expiresIn} the server's own lifetime. */
+  /**
+   * Creates up to 10,000 access tokens. If {@code expiresIn} is null, the server's default lifetime
+   * applies.
+   */
   public List<UserToken> createTokens(List<String> userIds, @Nullable Duration expiresIn) {
     Map<String, Object> body =
         expiresIn == null
@@ -41,7 +47,10 @@ public final class AdminApi {
     return calls.call("POST", "/admin/tokens", body, Tokens.class).tokens();
   }
 
-  /** The ids of the new rooms, in the same order; up to 1,000 rooms and 100,000 members in all. */
+  /**
+   * Creates up to 1,000 rooms with 100,000 members in total, and returns their IDs in the same
+   * order.
+   */
   public List<String> createRooms(List<NewRoom> rooms) {
     return calls.call("POST", "/admin/rooms", Map.of("rooms", rooms), Rooms.class).rooms().stream()
         .map(RoomId::roomId)
@@ -49,8 +58,8 @@ public final class AdminApi {
   }
 
   /**
-   * People by any part of a name or address; {@code limit} 1..200, default 50; {@code cursor} from
-   * the page before.
+   * Searches users by any part of a name or email address. {@code limit} is 1 to 200, default 50;
+   * {@code cursor} comes from the previous page.
    */
   public PersonPage people(
       @Nullable String query, @Nullable Integer limit, @Nullable String cursor) {
@@ -59,28 +68,28 @@ public final class AdminApi {
     return calls.call("GET", path, null, PersonPage.class);
   }
 
-  /** Who is deactivated is signed out everywhere within a second. */
+  /** Updates a user. A deactivated user is signed out of all sessions within a second. */
   public Person changePerson(String userId, PersonChange change) {
     return calls.call("PATCH", "/admin/users/" + Query.encode(userId), change, Person.class);
   }
 
-  /** A link with which somebody who forgot their password chooses another; good for a day. */
+  /** Creates a password reset link that is valid for a day. */
   public ResetLink resetPassword(String userId) {
     return calls.call(
         "POST", "/admin/users/" + Query.encode(userId) + "/reset", null, ResetLink.class);
   }
 
   /**
-   * Takes a person's data away; their messages stay.
+   * Deletes a user's personal data. Their messages remain.
    *
-   * @param deleteTexts whether the texts of these messages go too
+   * @param deleteTexts whether to also delete the content of their messages
    */
   public void removePerson(String userId, boolean deleteTexts) {
     String path = "/admin/users/" + Query.encode(userId);
     calls.call("DELETE", new Query(path).with("messages", deleteTexts ? "delete" : "keep"), null);
   }
 
-  /** Makes these users administrators; the answer is who does not exist. */
+  /** Makes these users administrators and returns the user names that do not exist. */
   public List<String> nameAdmins(List<String> usernames) {
     return calls
         .call("POST", "/admin/admins", Map.of("usernames", usernames), Unknown.class)
@@ -88,13 +97,14 @@ public final class AdminApi {
   }
 
   /**
-   * The page of operations in figures, as JSON: see {@code getMetrics} in the API's description.
+   * Returns the metrics of the operations page as JSON. See {@code getMetrics} in the API
+   * reference.
    */
   public String metrics() {
     return calls.callText("GET", "/api/v1/admin/metrics", null);
   }
 
-  /** How much room all files take. */
+  /** Returns the storage used by all files. */
   public StoredFiles files() {
     return calls.call("GET", "/admin/files", null, StoredFiles.class);
   }
@@ -103,20 +113,23 @@ public final class AdminApi {
     return calls.call("GET", "/admin/settings", null, ServerSettings.class);
   }
 
-  /** Answers what holds then. */
+  /** Updates the server settings and returns the result. */
   public ServerSettings changeSettings(SettingsChange change) {
     return calls.call("PATCH", "/admin/settings", change, ServerSettings.class);
   }
 
-  /** {@code limit} 1..200, default 50; {@code cursor} from the page before. */
+  /**
+   * Returns a page of the audit log. {@code limit} is 1 to 200, default 50; {@code cursor} comes
+   * from the previous page.
+   */
   public AuditPage audit(@Nullable Integer limit, @Nullable String cursor) {
     Query path = new Query("/admin/audit").with("limit", limit).with("cursor", cursor);
     return calls.call("GET", path, null, AuditPage.class);
   }
 
   /**
-   * Tells live events to everybody who watches their rooms, in this order; up to 1,000, all or
-   * none.
+   * Publishes up to 1,000 live events to the watchers of their rooms, in order. Either all are
+   * accepted or none.
    */
   public void sendEvents(List<NewEvent> events) {
     calls.call("POST", "/admin/events", Map.of("events", events));

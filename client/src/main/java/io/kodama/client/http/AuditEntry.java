@@ -4,14 +4,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that an administrator did, or somebody who came or was refused.
+ * An audit log entry, such as an administrator's action or an accepted or rejected sign-in.
  *
- * @param userId who did it; null for nobody who was signed in
- * @param application the API key that it was done with, or the command
- * @param action such as {@code settings_changed}; later servers may know more
- * @param target the id of what it was done to, else a name; empty for the server
- * @param address of the client; empty for the server's own machine
- * @param detail more about it, for people
+ * @param userId the acting user, or null if none was signed in
+ * @param application the API key or command that was used
+ * @param action for example {@code settings_changed}; later servers may add more
+ * @param target the ID or name of the affected object; empty for the server
+ * @param address the client's address; empty for the server's own machine
+ * @param detail a human-readable description
  */
 public record AuditEntry(
     Instant timestamp,

@@ -7,9 +7,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Programs with accounts of their own: what they send, and what people have them do. A program that
- * does not answer well is a {@link ProblemException} with the code {@code bot_failed}. Threading
- * and exceptions as {@link KodamaApi}.
+ * The API for bot messages, commands and buttons. An invalid or missing response from a bot causes
+ * a {@link ProblemException} with the code {@code bot_failed}. Threading and exceptions are as in
+ * {@link KodamaApi}.
  */
 public final class BotApi {
 
@@ -19,23 +19,23 @@ public final class BotApi {
     this.calls = calls;
   }
 
-  /** For a bot: sends a message with buttons, at most five. */
+  /** Sends a message with up to five buttons. For bots only. */
   public Accepted send(NewPost post, List<Button> buttons) {
     Map<String, Object> body = KodamaApi.body(post);
     body.put("buttons", List.copyOf(buttons));
     return calls.call("POST", path(post.roomId()) + "/messages", body, Accepted.class);
   }
 
-  /** Those of the bots that are members of a room. */
+  /** Returns the commands of the bots that are members of a room. */
   public List<Command> commands(String roomId) {
     return calls.call("GET", path(roomId) + "/commands", null, Commands.class).commands();
   }
 
   /**
-   * Has a bot do something.
+   * Runs a bot command.
    *
-   * @param text what stands behind the name of the command
-   * @return what it tells the caller alone; null for nothing
+   * @param text the text after the command name
+   * @return the bot's private response to the caller, or null if there is none
    */
   public @Nullable String run(String roomId, String name, String text) {
     Map<String, String> body = Map.of("name", name, "text", text);
@@ -43,9 +43,9 @@ public final class BotApi {
   }
 
   /**
-   * Presses a button of a message; each time is a new call of its program.
+   * Presses a message button. Each press calls the bot again.
    *
-   * @return what that tells the caller alone; null for nothing
+   * @return the bot's private response to the caller, or null if there is none
    */
   public @Nullable String press(String roomId, long seq, String buttonId) {
     String button = path(roomId) + "/messages/" + seq + "/buttons/" + Query.encode(buttonId);

@@ -2,7 +2,7 @@ package io.kodama.client.http;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Who may do something on the whole server. */
+/** The group of users that has a server-wide permission. */
 public enum Circle {
   @JsonProperty("admins")
   ADMINS,

@@ -3,10 +3,10 @@ package io.kodama.client.http;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What people can have a bot do in a room.
+ * A bot command available in a room.
  *
- * @param hint what may stand behind the name
- * @param userId of the bot
+ * @param hint a description of its arguments
+ * @param userId the bot's user ID
  */
 public record Command(
     String name, @Nullable String hint, @Nullable String description, String userId) {}

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.function.LongConsumer;
 
-/** Tells how many bytes have come, and hands them on. */
+/** Forwards a response body and reports the number of bytes received. */
 final class Counted<T> implements BodySubscriber<T> {
 
   private final BodySubscriber<T> next;

@@ -4,9 +4,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A device of the caller's.
+ * One of the caller's devices.
  *
- * @param signedInAt null where an application's backend makes its tokens
- * @param push how it is notified, such as {@code fcm}; null when it is not
+ * @param signedInAt null if an application backend issues its tokens
+ * @param push the push service, such as {@code fcm}, or null if there is none
  */
 public record Device(String deviceId, @Nullable Instant signedInAt, @Nullable String push) {}

@@ -1,4 +1,7 @@
 package io.kodama.client.http;
 
-/** What a device has acknowledged in a room ({@code curMaxSeq}), and what exists. */
+/**
+ * A device's acknowledged position in a room ({@code curMaxSeq}) and the room's last sequence
+ * number.
+ */
 public record DeviceCursor(String roomId, long curMaxSeq, long lastSeq) {}

@@ -1,10 +1,10 @@
 package io.kodama.client.http;
 
 /**
- * An emoji of the server's own.
+ * A custom emoji.
  *
- * @param name what stands between colons, in messages and as a reaction
- * @param url of its picture, on the server; it needs no token
- * @param userId who added it, and may be gone
+ * @param name the name, written between colons in messages and reactions
+ * @param url the image URL on the server, which requires no token
+ * @param userId the user who added it, who may no longer exist
  */
 public record Emoji(String name, String url, String userId) {}

@@ -4,8 +4,9 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 
 /**
- * The server's own emoji. Its settings say whether members may add some; they change what they
- * added themselves, administrators everything. Threading and exceptions as {@link KodamaApi}.
+ * Manages custom emoji. The server settings determine whether members may add them. Members can
+ * change their own emoji, and administrators can change all. Threading and exceptions are as in
+ * {@link KodamaApi}.
  */
 public final class EmojiApi {
 
@@ -15,16 +16,16 @@ public final class EmojiApi {
     this.calls = calls;
   }
 
-  /** By name. */
+  /** Returns all custom emoji, sorted by name. */
   public List<Emoji> list() {
     return calls.call("GET", "/emoji", null, Listed.class).emoji();
   }
 
   /**
-   * Adds one, or gives it another picture.
+   * Adds an emoji or replaces its image.
    *
    * @param name 2 to 30 letters, digits, {@code _}, {@code +} and {@code -}
-   * @param picture a PNG, JPEG, WebP or GIF of at most 256 KiB
+   * @param picture a PNG, JPEG, WebP or GIF image of at most 256 KiB
    */
   public Emoji put(String name, byte[] picture) {
     return calls.send("PUT", path(name), BodyPublishers.ofByteArray(picture), Emoji.class);

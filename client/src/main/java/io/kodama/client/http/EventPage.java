@@ -2,5 +2,8 @@ package io.kodama.client.http;
 
 import java.util.List;
 
-/** The oldest first; {@code hasMore} when there are older ones among the wanted. */
+/**
+ * A page of room events, oldest first. {@code hasMore} is true if the requested range has older
+ * events.
+ */
 public record EventPage(List<RoomEvent> events, boolean hasMore) {}

@@ -2,13 +2,13 @@ package io.kodama.client.http;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Who may send live events to a room. */
+/** The senders allowed to publish live events to a room. */
 public enum EventsFrom {
   @JsonProperty("members")
   MEMBERS,
   @JsonProperty("admins")
   ADMINS,
-  /** Only the application's own, by {@link AdminApi#sendEvents}. */
+  /** Only the application backend, through {@link AdminApi#sendEvents}. */
   @JsonProperty("backend")
   BACKEND
 }

@@ -15,13 +15,15 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Files of rooms. One is sent first, and then taken up by a message ({@code NewPost.withFiles});
- * until then only its sender sees it, and after a day without a message it is gone. Threading and
- * exceptions as {@link KodamaApi}, but no limit to how long a file takes.
+ * Uploads and downloads room files.
+ *
+ * <p>Upload a file first, then attach it to a message with {@code NewPost.withFiles}. Until then
+ * only the uploader can see it, and it is deleted after a day. Threading and exceptions are as in
+ * {@link KodamaApi}, but transfers have no overall timeout.
  */
 public final class FileApi {
 
-  /** From here on a file is worth more than one request. */
+  /** Files of at least this size use a resumable upload. */
   private static final long LARGE_BYTES = 1 << 20;
 
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
@@ -33,20 +35,21 @@ public final class FileApi {
   }
 
   /**
-   * Sends a file to a room, in pieces: its size costs no memory. A large one goes on where it
-   * stopped when its connection breaks, until nothing arrives for about a minute.
+   * Uploads a file to a room, streaming it with constant memory. A large upload resumes after a
+   * connection failure, and fails after about a minute without progress.
    *
-   * @param name as people are to see it
-   * @throws UncheckedIOException also when there is no such file
+   * @param name the display name
+   * @throws UncheckedIOException on an I/O error, including a missing file
    */
   public Attachment send(String roomId, String name, Path file) {
     return send(roomId, name, file, sent -> {});
   }
 
   /**
-   * The same, telling how far it is. Interrupting the thread gives the file up.
+   * Uploads a file and reports progress. Interrupting the thread cancels the upload.
    *
-   * @param onSent hears how many bytes have gone, on any thread; after a break it may be fewer
+   * @param onSent called on any thread with the number of bytes sent, which may decrease after a
+   *     failure
    */
   public Attachment send(String roomId, String name, Path file, LongConsumer onSent) {
     try {
@@ -66,45 +69,46 @@ public final class FileApi {
     }
   }
 
-  /** The same with bytes that are in memory already. */
+  /** Uploads a file from memory. */
   public Attachment send(String roomId, String name, byte[] bytes) {
     Query path = new Query(roomPath(roomId)).with("name", name);
     return calls.send(path, BodyPublishers.ofByteArray(bytes), Attachment.class);
   }
 
   /**
-   * Writes a file to a path, over what is there.
+   * Downloads a file to a path, overwriting any existing file.
    *
-   * @throws ProblemException 404 when there is none, or the caller may not see it
+   * @throws ProblemException with status 404 if the file does not exist or the caller cannot access
+   *     it
    */
   public void fetch(String fileId, Path target) {
     fetch(fileId, target, received -> {});
   }
 
   /**
-   * The same, telling how far it is. Interrupting the thread gives it up.
+   * Downloads a file and reports progress. Interrupting the thread cancels the download.
    *
-   * @param onReceived hears how many bytes have come, on any thread
+   * @param onReceived called on any thread with the number of bytes received
    */
   public void fetch(String fileId, Path target, LongConsumer onReceived) {
     calls.fetch("/files/" + Query.encode(fileId), target, onReceived);
   }
 
-  /** Takes back a file that no message has. */
+  /** Deletes an uploaded file that is not attached to a message. */
   public void remove(String fileId) {
     calls.call("DELETE", "/files/" + Query.encode(fileId), null);
   }
 
-  /** Addresses that are good for an hour at least; at most 200 files. */
+  /** Returns download URLs for up to 200 files, valid for at least an hour. */
   public List<FileLink> links(List<String> fileIds) {
     return calls.call("POST", "/files/links", Map.of("file_ids", fileIds), Links.class).links();
   }
 
   /**
-   * Files of a room, those of the newest message first.
+   * Lists a room's files, newest message first.
    *
-   * @param limit 1..200, default 50
-   * @param cursor from the page before
+   * @param limit 1 to 200, default 50
+   * @param cursor the cursor from the previous page
    */
   public FilePage list(String roomId, @Nullable Integer limit, @Nullable String cursor) {
     Query path = new Query(roomPath(roomId)).with("limit", limit).with("cursor", cursor);
@@ -112,7 +116,7 @@ public final class FileApi {
     return new FilePage(page.files().stream().map(Listed::sent).toList(), page.nextCursor());
   }
 
-  /** How much room one's own files take, in all rooms. */
+  /** Returns the storage used by the caller's files in all rooms. */
   public StoredFiles stored() {
     return calls.call("GET", "/users/me/files", null, StoredFiles.class);
   }
@@ -125,7 +129,7 @@ public final class FileApi {
 
   private record Page(List<Listed> files, @Nullable String nextCursor) {}
 
-  /** As it goes over the wire: everything beside each other. */
+  /** The flat wire format of a listed file. */
   private record Listed(
       String fileId,
       String name,

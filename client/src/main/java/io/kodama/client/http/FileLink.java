@@ -4,9 +4,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An address of a file for pages and programs that send no token; the caller's own.
+ * A download URL issued to the caller, for browsers and programs that send no token.
  *
- * @param url a path on the server, or complete
- * @param previewUrl of its smallest preview; null when it has none
+ * @param url a server path or an absolute URL
+ * @param previewUrl the URL of the smallest thumbnail, or null if there is none
  */
 public record FileLink(String fileId, String url, @Nullable String previewUrl, Instant expiresAt) {}

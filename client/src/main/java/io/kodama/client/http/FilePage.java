@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Files of a room, those of the newest message first.
+ * A page of a room's files, newest message first.
  *
- * @param nextCursor null when there are no more
+ * @param nextCursor null on the last page
  */
 public record FilePage(List<SentFile> files, @Nullable String nextCursor) {}

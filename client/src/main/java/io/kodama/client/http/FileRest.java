@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 
-/** A file from some byte on, and how much of it was read. Any thread. */
+/** Reads a file from an offset and tracks the position reached. Thread-safe. */
 final class FileRest {
 
   private final Path file;

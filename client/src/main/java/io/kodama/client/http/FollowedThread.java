@@ -5,8 +5,8 @@ import io.kodama.client.frame.Post;
 /**
  * A thread that the caller follows.
  *
- * @param message that begins it
- * @param unread how many answers the caller has not read
- * @param readSeq up to which the caller has read it
+ * @param message the thread's root message
+ * @param unread the number of unread replies
+ * @param readSeq the caller's read position in the thread
  */
 public record FollowedThread(Post message, long unread, long readSeq) {}

@@ -4,9 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages of several rooms that say what was looked for.
+ * A page of search results across rooms.
  *
- * @param nextCursor null when there are no more
+ * @param nextCursor null on the last page
  * @param incomplete whether the server is still building its search index, so that messages may be
  *     missing
  */

@@ -11,10 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A message that says what was looked for.
+ * A message that matches a search.
  *
- * @param matches where its content says so, from front to back; empty where only the name of a file
- *     does
+ * @param matches the matching ranges of its content, in order; empty if only a file name matches
  */
 @JsonDeserialize(using = FoundPost.Reader.class)
 public record FoundPost(Post message, List<Match> matches) {
@@ -24,12 +23,12 @@ public record FoundPost(Post message, List<Match> matches) {
   }
 
   /**
-   * @param from the first place in the content, in Unicode code points
-   * @param to the place after the last
+   * @param from the start offset in the content, in Unicode code points
+   * @param to the exclusive end offset
    */
   public record Match(int from, int to) {}
 
-  /** On the wire the matches stand among the fields of the message. */
+  /** In the wire format, the matches are a field of the message object. */
   static final class Reader extends StdDeserializer<FoundPost> {
 
     private static final long serialVersionUID = 1L;

@@ -35,7 +35,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One call: JSON out, JSON in, problems as exceptions. Any thread; blocks. */
+/**
+ * Executes HTTP requests with JSON bodies and converts error responses to exceptions. Thread-safe;
+ * calls block.
+ */
 final class HttpCalls {
 
   private static final ObjectMapper JSON =
@@ -45,7 +48,7 @@ final class HttpCalls {
           .addModule(new SimpleModule().addDeserializer(Instant.class, new InstantReader()))
           .build();
 
-  /** After so long without a byte on its way, the connection is gone. */
+  /** A transfer fails after this long without progress. */
   private static final Duration SILENCE = Duration.ofSeconds(45);
 
   private final HttpClient http;
@@ -106,7 +109,7 @@ final class HttpCalls {
     return response.body();
   }
 
-  /** Sends bytes of any number; only the server says when it took too long. */
+  /** Uploads a body of any size. Only the server enforces a timeout. */
   <T> T send(Object path, HttpRequest.BodyPublisher bytes, Class<T> type) {
     return send("POST", path, bytes, type);
   }
@@ -128,10 +131,10 @@ final class HttpCalls {
   }
 
   /**
-   * A request of tus. It ends when nothing moves for 45 seconds.
+   * Executes a tus request, which fails after 45 seconds without progress.
    *
-   * @param position changes while bytes go
-   * @throws UncheckedIOException also then, and when the thread is interrupted
+   * @param position a value that changes while bytes are sent
+   * @throws UncheckedIOException on an I/O error, a stall or an interrupt
    */
   HttpResponse<String> tus(
       String method,
@@ -160,7 +163,7 @@ final class HttpCalls {
     }
   }
 
-  /** Tells the server that an upload is given up, without waiting for an answer. */
+  /** Cancels an upload on the server without waiting for the response. */
   void endUpload(String path) {
     http.sendAsync(
         open("/api/v1" + path).header("Tus-Resumable", "1.0.0").timeout(timeout).DELETE().build(),
@@ -182,9 +185,9 @@ final class HttpCalls {
   }
 
   /**
-   * Writes what is answered to a file; a problem leaves the file as it was.
+   * Downloads the response body to a file. An error response leaves the file unchanged.
    *
-   * @param onReceived hears how many bytes have come
+   * @param onReceived called with the number of bytes received
    */
   void fetch(Object path, Path target, LongConsumer onReceived) {
     HttpResponse<Object> response =
@@ -267,7 +270,7 @@ final class HttpCalls {
     return new ProblemException(status, "", text, retryAfter);
   }
 
-  /** RFC 3339, as everywhere in the protocol. */
+  /** Parses RFC 3339 timestamps, as used throughout the protocol. */
   private static final class InstantReader extends StdDeserializer<Instant> {
 
     private static final long serialVersionUID = 1L;

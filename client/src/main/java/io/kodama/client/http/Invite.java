@@ -5,12 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An invitation, as its maker sees it.
+ * An invitation as shown to its creator.
  *
- * @param code lets people in; null but in the answer that it is made with, as is {@code url}
- * @param url a page of the web chat that takes the code
- * @param userId who invites
- * @param usesLeft null for any number
+ * @param code the secret code; like {@code url}, present only in the creation response
+ * @param url the web app page that accepts the code
+ * @param userId the inviting user
+ * @param usesLeft the remaining uses, or null if unlimited
  */
 public record Invite(
     String inviteId,
@@ -22,7 +22,7 @@ public record Invite(
     @Nullable Integer usesLeft,
     List<String> roomIds) {
 
-  /** Without the code, so that a log cannot hold it. */
+  /** Omits the code to keep it out of logs. */
   @Override
   public String toString() {
     return "Invite[" + inviteId + "]";

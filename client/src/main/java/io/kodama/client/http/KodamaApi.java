@@ -13,9 +13,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP API of one server, as one caller. Every call blocks until the answer is there; it throws
- * {@link ProblemException} when the server refuses and {@link java.io.UncheckedIOException} when it
- * cannot be reached or does not answer in time. Nothing is repeated by itself. Any thread.
+ * The HTTP API of one server, for one caller. Thread-safe.
+ *
+ * <p>Every call blocks and is not retried. It throws {@link ProblemException} if the server rejects
+ * the request, and {@link java.io.UncheckedIOException} if the server is unreachable or times out.
  */
 public final class KodamaApi {
 
@@ -27,57 +28,62 @@ public final class KodamaApi {
     this.calls = calls;
   }
 
-  /** The API without a token, under {@code http(s)://host:port}. */
+  /** Returns an unauthenticated API for {@code http(s)://host:port}. */
   public static KodamaApi at(URI base) {
     return at(base, HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(10)).build());
   }
 
-  /** The same on a given HTTP client; share one among many callers. */
+  /**
+   * Returns an unauthenticated API that uses the given HTTP client. Share one client among callers.
+   */
   public static KodamaApi at(URI base, HttpClient http) {
     return new KodamaApi(new HttpCalls(http, base, TIMEOUT, null));
   }
 
-  /** The same server, as the owner of that access token or API key. */
+  /** Returns an API that authenticates with an access token or API key. */
   public KodamaApi as(String token) {
     return as(() -> token);
   }
 
-  /** The same server; the token is asked for on each call. */
+  /** Returns an API that gets a token from the supplier for each request. */
   public KodamaApi as(Supplier<String> token) {
     return new KodamaApi(calls.withToken(token));
   }
 
-  /** The same with an API key, in the name of a user: rooms, members, messages and history. */
+  /**
+   * Returns an API that uses an API key on behalf of a user, for rooms, members, messages and
+   * history.
+   */
   public KodamaApi inNameOf(String userId) {
     return new KodamaApi(calls.inNameOf(userId));
   }
 
-  /** The calls for an application's own backend; the token must be an admin's or an API key. */
+  /** Returns the administration API, which requires an administrator's token or an API key. */
   public AdminApi admin() {
     return new AdminApi(calls);
   }
 
-  /** The caller's own account. */
+  /** Returns the API for the caller's account. */
   public AccountApi account() {
     return new AccountApi(calls);
   }
 
-  /** Messages as they are now, and what becomes of them. */
+  /** Returns the API for reading and changing messages. */
   public PostApi posts() {
     return new PostApi(calls);
   }
 
-  /** Files and pictures. */
+  /** Returns the API for files and images. */
   public FileApi files() {
     return new FileApi(calls);
   }
 
-  /** Commands and buttons of programs. */
+  /** Returns the API for bot commands and buttons. */
   public BotApi bots() {
     return new BotApi(calls);
   }
 
-  /** The server's own emoji. */
+  /** Returns the API for custom emoji. */
   public EmojiApi emoji() {
     return new EmojiApi(calls);
   }
@@ -91,8 +97,8 @@ public final class KodamaApi {
   }
 
   /**
-   * @param deviceId the device that the tokens are good for on a live connection; null to have one
-   *     named
+   * @param deviceId the device for which the tokens are valid on the WebSocket, or null to have the
+   *     server assign one
    */
   public Session register(
       String username, String password, @Nullable String displayName, @Nullable String deviceId) {
@@ -100,8 +106,9 @@ public final class KodamaApi {
   }
 
   /**
-   * @param deviceId as above
-   * @param invite the code of an invitation, which leads into its rooms
+   * @param deviceId the device for which the tokens are valid on the WebSocket, or null to have the
+   *     server assign one
+   * @param invite an invitation code; the new user joins its rooms
    */
   public Session register(
       String username,
@@ -131,8 +138,8 @@ public final class KodamaApi {
   }
 
   /**
-   * @param deviceId the device that the tokens are good for on a live connection; null to have one
-   *     named
+   * @param deviceId the device for which the tokens are valid on the WebSocket, or null to have the
+   *     server assign one
    */
   public Session login(String username, String password, @Nullable String deviceId) {
     return calls.call(
@@ -143,7 +150,7 @@ public final class KodamaApi {
   }
 
   /**
-   * Chooses a new password by a code from an administrator; all other sign-ins end.
+   * Sets a new password with a reset code from an administrator, and revokes all other sessions.
    *
    * @param deviceId as for {@link #login(String, String, String)}
    */
@@ -155,7 +162,10 @@ public final class KodamaApi {
         Session.class);
   }
 
-  /** The old refresh token dies; using a dead one again revokes its whole family. */
+  /**
+   * Exchanges a refresh token for a new session. Reusing the old token revokes its whole token
+   * family.
+   */
   public Session refresh(String refreshToken) {
     return calls.call("POST", "/auth/refresh", body("refresh_token", refreshToken), Session.class);
   }
@@ -172,7 +182,7 @@ public final class KodamaApi {
     return calls.call("PATCH", "/users/me", body("display_name", displayName), User.class);
   }
 
-  /** Users with that anywhere in their name or display name, the best matches first. */
+  /** Searches users by any part of the user name or display name, best matches first. */
   public List<User> findUsers(String text, @Nullable Integer limit) {
     Query path = new Query("/users").with("query", text).with("limit", limit);
     return calls.call("GET", path, null, Users.class).users();
@@ -188,10 +198,10 @@ public final class KodamaApi {
   }
 
   /**
-   * Makes an invitation to the server and into rooms to which the caller may add members.
+   * Creates an invitation to the server and to rooms in which the caller may add members.
    *
-   * @param expiresIn up to 30 days; null for 7
-   * @param uses how many people it lets in, up to 10,000; null for any number
+   * @param expiresIn up to 30 days, or null for 7 days
+   * @param uses the maximum number of uses, up to 10,000, or null for unlimited
    */
   public Invite invite(List<String> roomIds, @Nullable Duration expiresIn, @Nullable Integer uses) {
     Object seconds = expiresIn == null ? null : expiresIn.toSeconds();
@@ -202,7 +212,10 @@ public final class KodamaApi {
         Invite.class);
   }
 
-  /** The caller's invitations that are good, an administrator's everybody's; the newest first. */
+  /**
+   * Returns the caller's valid invitations, newest first. For an administrator, returns those of
+   * all users.
+   */
   public List<Invite> invites() {
     return calls.call("GET", "/invites", null, Invites.class).invites();
   }
@@ -211,7 +224,7 @@ public final class KodamaApi {
     calls.call("DELETE", invitePath(inviteId), null);
   }
 
-  /** Needs no token. */
+  /** Looks up an invitation by its code. Requires no token. */
   public Invitation invitation(String code) {
     return calls.call("GET", invitePath(code), null, Invitation.class);
   }
@@ -225,7 +238,7 @@ public final class KodamaApi {
     return calls.call("POST", "/rooms", room, Room.class);
   }
 
-  /** The one room of the caller and that user; made when there was none. */
+  /** Returns the direct room of the caller and another user, creating it if needed. */
   public Room createDirect(String otherUserId) {
     return createRoom(new NewRoom(RoomType.DIRECT, null, List.of(otherUserId)));
   }
@@ -238,14 +251,17 @@ public final class KodamaApi {
     return createRoom(new NewRoom(RoomType.CHANNEL, name, List.of()));
   }
 
-  /** {@code limit} 1..500, default 100; {@code cursor} from the page before. */
+  /**
+   * Lists the caller's rooms. {@code limit} is 1 to 500, default 100; {@code cursor} comes from the
+   * previous page.
+   */
   public RoomPage rooms(@Nullable Integer limit, @Nullable String cursor) {
     return findRooms(null, limit, cursor);
   }
 
   /**
-   * The caller's rooms with that anywhere in their name; direct ones, in the other one's names.
-   * {@code limit} 1..500, default 100; {@code cursor} from the page before.
+   * Searches the caller's rooms by any part of the name, or of the other user's names for a direct
+   * room. {@code limit} is 1 to 500, default 100; {@code cursor} comes from the previous page.
    */
   public RoomPage findRooms(
       @Nullable String text, @Nullable Integer limit, @Nullable String cursor) {
@@ -262,12 +278,12 @@ public final class KodamaApi {
     return calls.call("PATCH", roomPath(roomId), body("name", name), Room.class);
   }
 
-  /** Ends writing in a room, which can be read as before, or brings it back; for its owner. */
+  /** Archives a room, which makes it read-only, or unarchives it. Only the owner may do this. */
   public Room archiveRoom(String roomId, boolean archived) {
     return calls.call("PATCH", roomPath(roomId), body("archived", archived), Room.class);
   }
 
-  /** Says who may send live events to a room. */
+  /** Sets which senders may publish live events to a room. */
   public Room allowEvents(String roomId, EventsFrom who) {
     return calls.call("PATCH", roomPath(roomId), body("events_from", who), Room.class);
   }
@@ -276,7 +292,7 @@ public final class KodamaApi {
     calls.call("DELETE", roomPath(roomId), null);
   }
 
-  /** Public channels that anyone may join, with that anywhere in their name. */
+  /** Searches the public channels by any part of the name. */
   public List<Room> channels(@Nullable String query) {
     Query path = new Query("/channels").with("query", query);
     return calls.call("GET", path, null, Channels.class).rooms();
@@ -297,8 +313,8 @@ public final class KodamaApi {
   }
 
   /**
-   * Who joined and left, and the room's names: what happened after the messages from one to
-   * another, of which either may be null. {@code limit} 1..500, default 100.
+   * Returns a room's joins, leaves and renames that followed the messages in a {@code seq} range.
+   * Either bound may be null. {@code limit} is 1 to 500, default 100.
    */
   public EventPage events(
       String roomId, @Nullable Long fromSeq, @Nullable Long toSeq, @Nullable Integer limit) {
@@ -310,7 +326,7 @@ public final class KodamaApi {
     return calls.call("GET", path, null, EventPage.class);
   }
 
-  /** Adds a member, or changes the role of one. */
+  /** Adds a member or changes a member's role. */
   public void putMember(String roomId, String userId, Role role) {
     calls.call("PUT", memberPath(roomId, userId), Map.of("role", role));
   }
@@ -319,7 +335,7 @@ public final class KodamaApi {
     calls.call("DELETE", memberPath(roomId, userId), null);
   }
 
-  /** Repeat it with the same {@code clientId} until it returns: the message appears once. */
+  /** Sends a message. Retrying with the same {@code clientId} is idempotent. */
   public Accepted send(String roomId, UUID clientId, String content) {
     return send(roomId, clientId, content, null);
   }
@@ -332,7 +348,7 @@ public final class KodamaApi {
         Accepted.class);
   }
 
-  /** The same with how the message stands to others: as an answer, in a thread, quietly. */
+  /** Sends a message with options, such as a reply, a thread or no notification. */
   public Accepted send(NewPost post) {
     return calls.call("POST", roomPath(post.roomId()) + "/messages", body(post), Accepted.class);
   }
@@ -350,7 +366,10 @@ public final class KodamaApi {
     return body;
   }
 
-  /** {@code limit} 1..200, default 50; without either cursor the newest page. */
+  /**
+   * Returns a page of history, or the newest page if both cursors are null. {@code limit} is 1 to
+   * 200, default 50.
+   */
   public MessagePage messages(
       String roomId, @Nullable Long afterSeq, @Nullable Long beforeSeq, @Nullable Integer limit) {
     Query path =
@@ -367,23 +386,23 @@ public final class KodamaApi {
   }
 
   /**
-   * Moves the caller's read marker back to just before a message. Others go on seeing how far the
-   * caller had read.
+   * Moves the caller's read marker back to just before a message. Other users still see the
+   * previous read position.
    */
   public void markUnread(String roomId, long seq) {
     calls.call("POST", roomPath(roomId) + "/unread", Map.of("seq", seq));
   }
 
   /**
-   * Messages that name the caller, {@code @all} included, newest first. {@code limit} 1..200,
-   * default 50; {@code cursor} from the page before.
+   * Lists the messages that mention the caller, including {@code @all}, newest first. {@code limit}
+   * is 1 to 200, default 50; {@code cursor} comes from the previous page.
    */
   public MessageList mentions(@Nullable Integer limit, @Nullable String cursor) {
     Query path = new Query("/mentions").with("limit", limit).with("cursor", cursor);
     return calls.call("GET", path, null, MessageList.class);
   }
 
-  /** Keeps a message for later, seen by the caller alone. */
+  /** Adds a message to the caller's private list of saved messages. */
   public void save(String messageId) {
     calls.call("PUT", savedPath(messageId), null);
   }
@@ -393,8 +412,8 @@ public final class KodamaApi {
   }
 
   /**
-   * What the caller saved, saved last first. {@code limit} 1..200, default 50; {@code cursor} from
-   * the page before.
+   * Lists the caller's saved messages, most recently saved first. {@code limit} is 1 to 200,
+   * default 50; {@code cursor} comes from the previous page.
    */
   public MessageList saved(@Nullable Integer limit, @Nullable String cursor) {
     Query path = new Query("/saved").with("limit", limit).with("cursor", cursor);
@@ -410,12 +429,12 @@ public final class KodamaApi {
     calls.call("PUT", "/sync", Map.of("device_id", deviceId, "cursors", cursors));
   }
 
-  /** For admins. */
+  /** Returns server statistics. For administrators only. */
   public Stats stats() {
     return calls.call("GET", "/stats", null, Stats.class);
   }
 
-  /** Whether every dependency of the server answers; false too when it cannot be reached. */
+  /** Returns whether the server is reachable and all its dependencies respond. */
   public boolean ready() {
     try {
       calls.callText("GET", "/health/ready", null);
@@ -441,7 +460,7 @@ public final class KodamaApi {
     return "/invites/" + Query.encode(invite);
   }
 
-  /** Names and values in turn; absent values are left out. */
+  /** Builds a body from alternating names and values, omitting null values. */
   private static Map<String, Object> body(@Nullable Object... namesAndValues) {
     Map<String, Object> body = new LinkedHashMap<>();
     for (int i = 0; i < namesAndValues.length; i += 2) {
@@ -460,7 +479,7 @@ public final class KodamaApi {
 
   private record Invites(List<Invite> invites) {}
 
-  /** Public channels come as {@code rooms}, or as {@code channels}. */
+  /** The server returns public channels as either {@code rooms} or {@code channels}. */
   private record Channels(
       @com.fasterxml.jackson.annotation.JsonAlias("channels") List<Room> rooms) {}
 

@@ -3,5 +3,5 @@ package io.kodama.client.http;
 import io.kodama.client.frame.Message;
 import java.util.List;
 
-/** Messages ascending by {@code seq}. */
+/** A page of messages in ascending {@code seq} order. */
 public record MessagePage(List<Message> messages, boolean hasMore) {}

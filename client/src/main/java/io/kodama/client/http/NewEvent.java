@@ -7,27 +7,27 @@ import io.kodama.client.frame.Keep;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One live event of an application's backend.
+ * A live event published by an application backend.
  *
- * @param data JSON of at most 4 KiB; {@code null} takes a kept value away
- * @param keep {@link Keep#LAST}, or null when it only passes
+ * @param data JSON of at most 4 KiB; the JSON value {@code null} removes a retained value
+ * @param keep {@link Keep#LAST}, or null for a transient event
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record NewEvent(String roomId, String name, @JsonRawValue String data, @Nullable Keep keep) {
 
   /**
-   * @throws IllegalArgumentException when the data are not JSON
+   * @throws IllegalArgumentException if the data is not valid JSON
    */
   public NewEvent {
     data = new ClientFrame.Event(roomId, name, data, keep).data();
   }
 
-  /** One that passes. */
+  /** Returns a transient event. */
   public static NewEvent of(String roomId, String name, String data) {
     return new NewEvent(roomId, name, data, null);
   }
 
-  /** The same, of which the room keeps the newest for a day. */
+  /** Returns a copy that the room retains for a day as the latest value of its name. */
   public NewEvent kept() {
     return new NewEvent(roomId, name, data, Keep.LAST);
   }

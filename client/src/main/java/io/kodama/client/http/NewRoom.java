@@ -5,10 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One room to be made; the maker is a member without being named, except in a bulk creation.
+ * A room to create. The creator becomes a member automatically, except in bulk creation.
  *
- * @param externalId in a bulk creation: the application's own id, with which a repeated call makes
- *     nothing twice
+ * @param externalId for bulk creation, an application ID that makes the request idempotent
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record NewRoom(

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One user of a bulk creation.
+ * A user to create in bulk.
  *
- * @param externalId the application's own id: who has it gets the new display name, and nobody is
- *     made twice
+ * @param externalId an application ID that makes the request idempotent; an existing user with this
+ *     ID gets the new display name
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record NewUser(String username, @Nullable String displayName, @Nullable String externalId) {

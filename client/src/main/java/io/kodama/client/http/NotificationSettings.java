@@ -5,19 +5,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody is notified of.
+ * A user's notification settings.
  *
  * @param level {@code all}, {@code mentions} or {@code none}
  */
 public record NotificationSettings(String level, @Nullable QuietHours quietHours) {
 
   /**
-   * When nothing is told.
+   * A period without notifications.
    *
-   * @param from such as {@code 22:00}
-   * @param to on the next day when not after {@code from}
-   * @param timeZone of the IANA database
-   * @param days of the week, from 1 for Monday, that are quiet as a whole; null for none
+   * @param from the start time, such as {@code 22:00}
+   * @param to the end time, on the next day if it is not after {@code from}
+   * @param timeZone an IANA time zone
+   * @param days the weekdays that are quiet all day (1 is Monday), or null for none
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record QuietHours(String from, String to, String timeZone, @Nullable List<Integer> days) {}

@@ -4,10 +4,10 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user as administrators see them.
+ * A user as shown to administrators.
  *
- * @param deactivated whether they are kept out
- * @param lastSeen null when not known
+ * @param deactivated whether the account is blocked
+ * @param lastSeen null if unknown
  */
 public record Person(
     String userId,

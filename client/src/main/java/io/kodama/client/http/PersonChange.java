@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to change of a {@link Person}; what is null stays as it is.
+ * An update to a {@link Person}. Null fields are left unchanged.
  *
- * @param email empty for none
- * @param deactivated whether to keep them out
+ * @param email an empty string removes the address
+ * @param deactivated whether to block the account
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PersonChange(

@@ -3,5 +3,5 @@ package io.kodama.client.http;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The newest first; {@code nextCursor} is null on the last page. */
+/** A page of users, newest first. {@code nextCursor} is null on the last page. */
 public record PersonPage(List<Person> users, @Nullable String nextCursor) {}

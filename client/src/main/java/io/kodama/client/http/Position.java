@@ -3,8 +3,8 @@ package io.kodama.client.http;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a room of the caller's stands.
+ * The current positions in one of the caller's rooms.
  *
- * @param lastRev in what becomes of messages; null from a server that does not say it
+ * @param lastRev the room's change revision, or null if the server does not report it
  */
 public record Position(String roomId, long lastSeq, long readSeq, @Nullable Long lastRev) {}

@@ -10,9 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages as they are now, and what becomes of them after they were sent. A change is stored when
- * its call returns, and the same call again changes nothing. Threading and exceptions as {@link
- * KodamaApi}.
+ * Reads messages in their current state and changes them. A change is stored when the call returns,
+ * and is idempotent. Threading and exceptions are as in {@link KodamaApi}.
  */
 public final class PostApi {
 
@@ -32,10 +31,10 @@ public final class PostApi {
   }
 
   /**
-   * Writes one of the caller's messages anew.
+   * Edits one of the caller's messages.
    *
-   * @param rev of the state that was edited: where the message was changed since, {@link
-   *     ProblemException#present} has it as it is; null to edit it whatever it is
+   * @param rev the expected revision, or null to edit unconditionally; on a conflict, {@link
+   *     ProblemException#present} returns the current message
    */
   public Post edit(String roomId, long seq, String content, @Nullable Long rev) {
     Map<String, Object> body = new HashMap<>(Map.of("content", content));
@@ -45,13 +44,13 @@ public final class PostApi {
     return calls.call("PATCH", path(roomId, seq), body, Post.class);
   }
 
-  /** For everybody. */
+  /** Deletes a message for all users. */
   public void delete(String roomId, long seq) {
     calls.call("DELETE", path(roomId, seq), null);
   }
 
   /**
-   * Adds a reaction of the caller's.
+   * Adds the caller's reaction.
    *
    * @param reaction an emoji, or a word of up to 32 characters
    */
@@ -63,12 +62,12 @@ public final class PostApi {
     calls.call("DELETE", reactionPath(roomId, seq, reaction), null);
   }
 
-  /** Who reacted: the first 100 of each reaction. */
+  /** Returns the reactions, each with its first 100 users. */
   public List<Reaction> reactions(String roomId, long seq) {
     return calls.call("GET", path(roomId, seq) + "/reactions", null, ReactorPage.class).reactions();
   }
 
-  /** Everybody with one reaction; {@code cursor} from the page before. */
+  /** Lists the users with one reaction. {@code cursor} comes from the previous page. */
   public ReactorPage reactors(
       String roomId, long seq, String reaction, @Nullable Integer limit, @Nullable String cursor) {
     Query path =
@@ -79,7 +78,7 @@ public final class PostApi {
     return calls.call("GET", path, null, ReactorPage.class);
   }
 
-  /** In a channel, for its owner and admins. */
+  /** Pins a message. In a channel, only the owner and admins may do this. */
   public void pin(String roomId, long seq) {
     calls.call("PUT", path(roomId, seq) + "/pin", null);
   }
@@ -88,19 +87,19 @@ public final class PostApi {
     calls.call("DELETE", path(roomId, seq) + "/pin", null);
   }
 
-  /** Pinned last first. */
+  /** Returns the pinned messages, most recently pinned first. */
   public List<Post> pins(String roomId) {
     return calls.call("GET", roomPath(roomId) + "/pins", null, Pins.class).messages();
   }
 
   /**
-   * What became of a room's messages after a {@code rev}. Who has them as they were there, and
-   * takes these, has what reading them anew gives.
+   * Returns the changes to a room's messages after a revision. Applying them to the state at that
+   * revision gives the same result as reloading the messages.
    *
-   * @param minSeq leaves out older messages
-   * @param limit 1..200, default 50
-   * @throws ProblemException {@code unknown_rev} when the room does not stand there yet: a backup
-   *     was restored, and its messages are to be read anew
+   * @param minSeq excludes older messages
+   * @param limit 1 to 200, default 50
+   * @throws ProblemException with {@code unknown_rev} if the room has not reached that revision,
+   *     which means that a backup was restored and the messages must be reloaded
    */
   public Changes changes(
       String roomId, long afterRev, @Nullable Long minSeq, @Nullable Integer limit) {
@@ -113,14 +112,14 @@ public final class PostApi {
     return new Changes(roomId, afterRev, page.rev, page.messages, page.hasMore);
   }
 
-  /** Messages of the caller's rooms by what they say, as they are now. */
+  /** Searches the current content of the messages in the caller's rooms. */
   public FoundPage search(PostSearch search) {
     return calls.call("GET", search.path(), null, FoundPage.class);
   }
 
   /**
-   * Where the caller's rooms stand, for whoever keeps their messages. {@code limit} 1..500, default
-   * 100; {@code cursor} from the page before.
+   * Lists the positions of the caller's rooms, for clients that store messages. {@code limit} is 1
+   * to 500, default 100; {@code cursor} comes from the previous page.
    */
   public PositionPage positions(@Nullable Integer limit, @Nullable String cursor) {
     Query path = new Query("/rooms").with("limit", limit).with("cursor", cursor);
@@ -128,10 +127,10 @@ public final class PostApi {
   }
 
   /**
-   * The threads that the caller follows, answered last first.
+   * Lists the threads that the caller follows, most recent reply first.
    *
-   * @param limit 1..200, default 50
-   * @param cursor from the page before
+   * @param limit 1 to 200, default 50
+   * @param cursor the cursor from the previous page
    */
   public ThreadPage threads(@Nullable Integer limit, @Nullable String cursor) {
     Query path = new Query("/threads").with("limit", limit).with("cursor", cursor);
@@ -139,15 +138,15 @@ public final class PostApi {
   }
 
   /**
-   * Moves the caller's marker in a thread forward, never back.
+   * Moves the caller's read marker in a thread forward, never back.
    *
-   * @param seq of the message that begins the thread, or of an answer in it
+   * @param seq the thread's root message or any reply in it
    */
   public void markThreadRead(String roomId, long seq, long readSeq) {
     calls.call("POST", path(roomId, seq) + "/thread/read", Map.of("seq", readSeq));
   }
 
-  /** Who answers in a thread follows it by that. */
+  /** Follows a thread. Replying to a thread also follows it. */
   public void follow(String roomId, long seq) {
     calls.call("PUT", path(roomId, seq) + "/follow", null);
   }

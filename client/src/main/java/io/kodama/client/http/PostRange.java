@@ -2,10 +2,7 @@ package io.kodama.client.http;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Which messages of a room to read. Immutable: each method that changes something gives another
- * one.
- */
+/** Selects a range of a room's messages. Immutable: each modifier returns a copy. */
 public final class PostRange {
 
   private final @Nullable String from;
@@ -39,22 +36,22 @@ public final class PostRange {
     return new PostRange("before_seq", seq, null, false, null);
   }
 
-  /** A message with those before and after it. */
+  /** Selects a message and those before and after it. */
   public static PostRange around(long seq) {
     return new PostRange("around_seq", seq, null, false, null);
   }
 
-  /** Only the replies in the thread that a message begins. */
+  /** Restricts the range to the replies in the thread that a message starts. */
   public PostRange inThread(long firstSeq) {
     return new PostRange(from, seq, firstSeq, inRoom, limit);
   }
 
-  /** Without what only its thread shows. */
+  /** Excludes replies that appear only in their thread. */
   public PostRange inRoom() {
     return new PostRange(from, seq, threadSeq, true, limit);
   }
 
-  /** 1 to 200, 50 unless said otherwise. */
+  /** Sets the page size, from 1 to 200. The default is 50. */
   public PostRange limit(int messages) {
     return new PostRange(from, seq, threadSeq, inRoom, messages);
   }

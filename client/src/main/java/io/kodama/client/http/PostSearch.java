@@ -3,7 +3,7 @@ package io.kodama.client.http;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
-/** Which messages to look for. Immutable: each method that changes something gives another one. */
+/** A message search request. Immutable: each modifier returns a copy. */
 public final class PostSearch {
 
   private final String text;
@@ -26,31 +26,31 @@ public final class PostSearch {
   }
 
   /**
-   * The newest first.
+   * Returns a search sorted by newest first.
    *
-   * @param text words, {@code "as it stands"}, {@code -without}, and filters such as {@code
+   * @param text words, {@code "exact phrases"}, {@code -exclusions} and filters such as {@code
    *     from:ann in:"spring party" after:2026-12-01 has:file}; at most 1,000 characters
    */
   public static PostSearch of(String text) {
     return new PostSearch(text, false, null, null, null);
   }
 
-  /** Those first that answer best. */
+  /** Sorts by relevance. */
   public PostSearch bestFirst() {
     return new PostSearch(text, true, zone, limit, cursor);
   }
 
-  /** In which the days of the filters begin and end; UTC unless said otherwise. */
+  /** Sets the time zone for date filters. The default is UTC. */
   public PostSearch in(ZoneId timeZone) {
     return new PostSearch(text, bestFirst, timeZone, limit, cursor);
   }
 
-  /** 1 to 200, 50 unless said otherwise. */
+  /** Sets the page size, from 1 to 200. The default is 50. */
   public PostSearch limit(int messages) {
     return new PostSearch(text, bestFirst, zone, messages, cursor);
   }
 
-  /** Goes on behind a page of the same search. */
+  /** Continues after a page of the same search. */
   public PostSearch after(String nextCursor) {
     return new PostSearch(text, bestFirst, zone, limit, nextCursor);
   }

@@ -4,7 +4,10 @@ import io.kodama.client.frame.Post;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The server refused a call, or answered it with something other than the contract (RFC 9457). */
+/**
+ * Indicates that the server rejected a request with an RFC 9457 problem document, or returned an
+ * unexpected response.
+ */
 public final class ProblemException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
@@ -33,12 +36,14 @@ public final class ProblemException extends RuntimeException {
     this.present = present;
   }
 
-  /** The HTTP status. */
+  /** Returns the HTTP status code. */
   public int status() {
     return status;
   }
 
-  /** The stable machine word; empty when the answer was not a problem document. */
+  /**
+   * Returns the stable error code, or an empty string if the response was not a problem document.
+   */
   public String code() {
     return code;
   }
@@ -47,12 +52,12 @@ public final class ProblemException extends RuntimeException {
     return detail;
   }
 
-  /** How long to wait before the next try, with 429 and 503. */
+  /** Returns how long to wait before retrying, for status 429 and 503. */
   public @Nullable Duration retryAfter() {
     return retryAfter;
   }
 
-  /** The message as it is, when it was changed before it could be edited. */
+  /** Returns the current message after an edit conflict, otherwise null. */
   public @Nullable Post present() {
     return present;
   }

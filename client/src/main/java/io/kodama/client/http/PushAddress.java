@@ -5,18 +5,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a device is notified.
+ * A device's push notification subscription.
  *
- * @param kind as in {@link PushOffer}
- * @param subscription for {@code webpush} what the browser gave; otherwise {@code token}, and for
- *     {@code fcm} perhaps {@code payload}
+ * @param kind one of the kinds in {@link PushOffer}
+ * @param subscription for {@code webpush}, the browser's subscription; otherwise a {@code token},
+ *     and for {@code fcm} an optional {@code payload}
  * @param language {@code en} or {@code ja}; null for English
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PushAddress(
     String kind, @Nullable Map<String, Object> subscription, @Nullable String language) {
 
-  /** Of an app. */
+  /** Returns the subscription of a native app. */
   public static PushAddress token(String kind, String token) {
     return new PushAddress(kind, Map.of("token", token), null);
   }

@@ -3,9 +3,9 @@ package io.kodama.client.http;
 import java.util.List;
 
 /**
- * How devices can be notified.
+ * The push notification services that the server supports.
  *
- * @param kinds such as {@code webpush}, {@code fcm} and {@code apns}
- * @param vapidPublicKey for browsers
+ * @param kinds for example {@code webpush}, {@code fcm} and {@code apns}
+ * @param vapidPublicKey the application server key for browsers
  */
 public record PushOffer(List<String> kinds, String vapidPublicKey) {}

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** A path with its query; absent values are left out. */
+/** Builds a path with query parameters, omitting null values. */
 final class Query {
 
   private final String path;

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who reacted to a message, in each reaction the first.
+ * A page of the users who reacted to a message, grouped by reaction.
  *
- * @param nextCursor goes on with the one reaction that was asked for; null on the last page
+ * @param nextCursor continues the requested reaction; null on the last page
  */
 public record ReactorPage(List<Reaction> reactions, @Nullable String nextCursor) {}

@@ -2,14 +2,14 @@ package io.kodama.client.http;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Who may make an account. */
+/** The server's registration policy. */
 public enum Registration {
   @JsonProperty("open")
   OPEN,
-  /** Who is invited. */
+  /** Registration requires an invitation. */
   @JsonProperty("invite")
   INVITE,
-  /** Nobody, not with an invitation either. */
+  /** Registration is disabled, even with an invitation. */
   @JsonProperty("closed")
   CLOSED
 }

@@ -3,13 +3,13 @@ package io.kodama.client.http;
 import java.time.Instant;
 
 /**
- * Lets somebody choose a new password, once.
+ * A single-use password reset link.
  *
- * @param url a page of the web chat that takes the code
+ * @param url the web app page that accepts the code
  */
 public record ResetLink(String code, String url, Instant expiresAt) {
 
-  /** Without the code, so that a log cannot hold it. */
+  /** Omits the code to keep it out of logs. */
   @Override
   public String toString() {
     return "ResetLink[expiresAt=" + expiresAt + "]";

@@ -2,7 +2,7 @@ package io.kodama.client.http;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What a member may do in a room, from least to most. */
+/** A member's role in a room, from least to most privileged. */
 public enum Role {
   @JsonProperty("member")
   MEMBER,

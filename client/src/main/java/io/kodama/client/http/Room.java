@@ -5,14 +5,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A room as its caller sees it.
+ * A room as seen by the caller.
  *
  * @param name null for a direct room
- * @param lastSeq the {@code seq} of its newest message; 0 when it has none
- * @param readSeq how far the caller has read
- * @param role null when the caller is no member (a public channel)
- * @param peer the other one of a direct room; null in any other
- * @param createdAt null from a server that does not say it
+ * @param lastSeq the {@code seq} of the newest message, or 0 if there is none
+ * @param readSeq the caller's read position
+ * @param role null if the caller is not a member of this public channel
+ * @param peer the other user of a direct room, otherwise null
+ * @param createdAt null if the server does not report it
  */
 public record Room(
     String roomId,

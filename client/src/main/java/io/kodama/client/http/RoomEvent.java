@@ -7,13 +7,13 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened in a room besides its messages.
+ * A membership change or rename in a room.
  *
- * @param number grows with each event of the room
- * @param afterSeq the room's newest message when it happened; 0 when there was none
- * @param userId who joined, left or named the room
- * @param byUserId who added or removed them; null when they did it themselves
- * @param name the room's from then on; null unless it was renamed
+ * @param number increases with each event of the room
+ * @param afterSeq the room's newest message at the time, or 0 if there was none
+ * @param userId the user who joined, left or renamed the room
+ * @param byUserId the user who added or removed them, or null if they acted themselves
+ * @param name the room's new name, or null unless it was renamed
  */
 public record RoomEvent(
     long number,
@@ -28,7 +28,7 @@ public record RoomEvent(
     JOINED,
     LEFT,
     RENAMED,
-    /** Something that only later versions know. */
+    /** A kind added by a later version. */
     OTHER;
 
     @JsonCreator

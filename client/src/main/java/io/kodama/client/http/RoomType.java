@@ -2,7 +2,7 @@ package io.kodama.client.http;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What kind of room. */
+/** The type of a room. */
 public enum RoomType {
   @JsonProperty("direct")
   DIRECT,

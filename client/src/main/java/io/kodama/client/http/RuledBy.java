@@ -2,11 +2,11 @@ package io.kodama.client.http;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Who may say what holds for a room. */
+/** The users who may set a room's policy, such as its retention. */
 public enum RuledBy {
   @JsonProperty("admins")
   ADMINS,
-  /** Its owner too. */
+  /** Administrators and the room's owner. */
   @JsonProperty("owners")
   OWNERS
 }

@@ -20,12 +20,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One file on its way, over as many connections as it takes, with tus 1.0. One thread, which
- * blocks; interrupting it gives the file up.
+ * A resumable upload of one file with tus 1.0. Blocks the calling thread; interrupting it cancels
+ * the upload.
  */
 final class Sending {
 
-  /** Attempts in a row that bring nothing. */
+  /** Maximum consecutive attempts without progress. */
   private static final int MOST_FAILURES = 7;
 
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
@@ -39,17 +39,17 @@ final class Sending {
   private final LongConsumer onSent;
   private final Duration firstPause;
 
-  /** Where the next bytes begin; -1 when only the server knows. */
+  /** The offset of the next bytes to send, or -1 if it must be queried from the server. */
   private long offset;
 
-  /** The most that the server has said to have. */
+  /** The highest offset that the server has confirmed. */
   private long arrived;
 
   private int failures;
 
   /**
-   * @param onSent hears how many bytes of the file have gone
-   * @param firstPause after a failure; it doubles with each that follows
+   * @param onSent called with the number of bytes sent
+   * @param firstPause the delay after the first failure, which doubles with each further one
    */
   Sending(
       HttpCalls calls,
@@ -67,9 +67,9 @@ final class Sending {
   }
 
   /**
-   * The file, once all of it has arrived; empty when the server knows no such uploads.
+   * Uploads the file. Returns empty if the server does not support resumable uploads.
    *
-   * @throws UncheckedIOException when nothing arrived for about a minute
+   * @throws UncheckedIOException after about a minute without progress
    */
   Optional<Attachment> send() throws IOException {
     long size = Files.size(file);
@@ -100,13 +100,13 @@ final class Sending {
       }
     } catch (RuntimeException e) {
       if (address != null) {
-        calls.endUpload(address); // what has arrived would take room for a day
+        calls.endUpload(address); // otherwise the partial upload uses storage for a day
       }
       throw e;
     }
   }
 
-  /** Sends what the server does not have yet; whether it has all then. */
+  /** Sends the bytes that the server is missing. Returns whether the upload is complete. */
   private boolean goOn(String address, long size) {
     if (offset < 0) {
       HttpResponse<String> state =
@@ -121,7 +121,7 @@ final class Sending {
       }
     }
     long from = offset;
-    offset = -1; // until the server says how much it has
+    offset = -1; // unknown until the server reports it
     return isDone(sendFrom(address, from, size));
   }
 

@@ -4,9 +4,9 @@ import io.kodama.client.frame.Attachment;
 import java.time.Instant;
 
 /**
- * A file in the list of its room.
+ * A file in a room's file list.
  *
- * @param seq of the message that has it
- * @param userId who sent it
+ * @param seq the message that it is attached to
+ * @param userId the uploader
  */
 public record SentFile(Attachment file, long seq, String userId, Instant timestamp) {}

@@ -4,22 +4,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What holds for everybody on a server.
+ * The server-wide settings.
  *
- * @param name what the server is called in invitations
- * @param invites who may invite
- * @param emoji who may add emoji
- * @param editWindowS for how many seconds a message can be edited; 0: always
- * @param maxFileSize in bytes
- * @param retentionDays for how many days messages are kept in rooms without a rule of their own; 0:
- *     for good
- * @param roomRetention who may give a room a rule of its own; null from servers that know none
- * @param emailDomains where anybody may register: whose e-mail addresses they have to prove; empty:
- *     none; null from servers that know none
- * @param fileQuota how many bytes of files the server keeps; 0: any number
- * @param fileQuotaPerPerson how many of them each person may have sent; 0: any number
- * @param fixed the wire's names of those that only the server's file or environment changes; null
- *     when there are none
+ * @param name the server name shown in invitations
+ * @param invites the users who may invite
+ * @param emoji the users who may add custom emoji
+ * @param editWindowS how long a message can be edited, in seconds; 0 for no limit
+ * @param maxFileSize the maximum file size in bytes
+ * @param retentionDays the default message retention in days; 0 to keep messages forever
+ * @param roomRetention the users who may set a room's retention; null if the server does not
+ *     support it
+ * @param emailDomains for open registration, the domains in which users must verify an email
+ *     address; empty for no restriction; null if the server does not support it
+ * @param fileQuota the total file storage in bytes; 0 for no limit
+ * @param fileQuotaPerPerson the file storage per user in bytes; 0 for no limit
+ * @param fixed the wire names of the settings that only the configuration file or environment can
+ *     change; null if there are none
  */
 public record ServerSettings(
     String name,

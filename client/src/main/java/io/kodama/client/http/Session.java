@@ -3,17 +3,17 @@ package io.kodama.client.http;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who has logged in, and the tokens.
+ * A signed-in user and their tokens.
  *
- * @param refreshToken good for one use
- * @param expiresIn how long the access token lives, in seconds from the answer
- * @param deviceId the one device that the tokens are good for on a live connection, when the server
- *     says it
+ * @param refreshToken a single-use refresh token
+ * @param expiresIn the access token's lifetime in seconds from the response
+ * @param deviceId the only device for which the tokens are valid on the WebSocket, if the server
+ *     reports it
  */
 public record Session(
     User user, String accessToken, String refreshToken, long expiresIn, @Nullable String deviceId) {
 
-  /** Without the tokens, so that a log cannot hold them. */
+  /** Omits the tokens to keep them out of logs. */
   @Override
   public String toString() {
     return "Session[user=" + user + ", expiresIn=" + expiresIn + "]";

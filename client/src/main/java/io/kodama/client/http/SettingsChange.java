@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@link ServerSettings} to be chosen; what is null stays as it is. */
+/** An update to the {@link ServerSettings}. Null fields are left unchanged. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SettingsChange(
     @Nullable String name,

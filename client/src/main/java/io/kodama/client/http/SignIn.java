@@ -3,11 +3,11 @@ package io.kodama.client.http;
 import java.time.Instant;
 
 /**
- * One sign-in on one device.
+ * A session on one device.
  *
- * @param client what it said it was; may be empty
- * @param address the network it came from; may be empty
- * @param current whether the caller's token came of it
+ * @param client the client's self-reported name; may be empty
+ * @param address the client's network; may be empty
+ * @param current whether the caller's token belongs to this session
  */
 public record SignIn(
     String signInId,

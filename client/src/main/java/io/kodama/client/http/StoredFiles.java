@@ -3,9 +3,9 @@ package io.kodama.client.http;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much room files take.
+ * File storage usage.
  *
- * @param filesBytes without the smaller pictures that the server makes of them
- * @param quota how many bytes there may be; null: any number
+ * @param filesBytes the total size, excluding thumbnails
+ * @param quota the limit in bytes, or null if there is none
  */
 public record StoredFiles(long filesCount, long filesBytes, @Nullable Long quota) {}

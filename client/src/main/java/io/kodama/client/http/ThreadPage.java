@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * @param threads answered last first
- * @param nextCursor null when there are no more
+ * @param threads the threads, most recent reply first
+ * @param nextCursor null on the last page
  */
 public record ThreadPage(List<FollowedThread> threads, @Nullable String nextCursor) {}

@@ -3,9 +3,9 @@ package io.kodama.client.http;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An access token made for a user by the application's backend.
+ * An access token issued for a user by the application backend.
  *
- * @param expiresIn in seconds; null from a server before this was told
+ * @param expiresIn the lifetime in seconds, or null from older servers
  */
 public record UserToken(String userId, String accessToken, @Nullable Long expiresIn) {
 
@@ -13,7 +13,7 @@ public record UserToken(String userId, String accessToken, @Nullable Long expire
     this(userId, accessToken, null);
   }
 
-  /** Without the token, so that a log cannot hold it. */
+  /** Omits the token to keep it out of logs. */
   @Override
   public String toString() {
     return "UserToken[userId=" + userId + "]";

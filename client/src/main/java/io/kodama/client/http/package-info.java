@@ -1,6 +1,6 @@
 /**
- * The HTTP API as typed calls and values. {@link io.kodama.client.http.KodamaApi} is where to
- * start. Calls block (use virtual threads); everything here may be used on any thread.
+ * A typed client for the HTTP API. Start with {@link io.kodama.client.http.KodamaApi}. Calls block,
+ * so use virtual threads. All types are thread-safe.
  */
 @NullMarked
 package io.kodama.client.http;

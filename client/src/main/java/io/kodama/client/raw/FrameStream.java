@@ -9,8 +9,8 @@ import java.io.OutputStream;
 import java.util.random.RandomGenerator;
 
 /**
- * Frames on streams, either way (RFC 6455, 5.2). Reading and writing may go on at once; each is one
- * thread.
+ * Reads and writes WebSocket frames on streams (RFC 6455, 5.2). One thread may read while another
+ * writes.
  */
 public final class FrameStream {
 
@@ -20,19 +20,20 @@ public final class FrameStream {
   private FrameStream() {}
 
   /**
-   * The next frame, of at most 64 MiB, unmasked when it was masked.
+   * Reads and unmasks the next frame, of at most 64 MiB.
    *
-   * @throws EOFException when the stream ends
+   * @throws EOFException at the end of the stream
    */
   public static RawFrame read(InputStream stream) throws IOException {
     return read(stream, MAX_PAYLOAD);
   }
 
   /**
-   * The next frame; nothing is allocated for one that is too long.
+   * Reads the next frame. An oversized frame is rejected before allocation.
    *
-   * @throws EOFException when the stream ends
-   * @throws IOException when it is longer than {@code maxPayload} bytes or uses an extension
+   * @throws EOFException at the end of the stream
+   * @throws IOException if the payload exceeds {@code maxPayload} bytes or the frame uses an
+   *     extension
    */
   public static RawFrame read(InputStream stream, int maxPayload) throws IOException {
     DataInputStream in = new DataInputStream(stream);
@@ -63,7 +64,7 @@ public final class FrameStream {
     return new RawFrame((first & 0x80) != 0, first & 0x0f, payload);
   }
 
-  /** As a server writes: unmasked. Flushes. */
+  /** Writes an unmasked frame, as a server does, and flushes. */
   public static void write(OutputStream stream, RawFrame frame) throws IOException {
     DataOutputStream out = new DataOutputStream(stream);
     writeHeader(out, frame, 0);
@@ -71,14 +72,14 @@ public final class FrameStream {
     out.flush();
   }
 
-  /** As a client must write: masked. Flushes. */
+  /** Writes a masked frame, as a client must, and flushes. */
   public static void writeMasked(OutputStream stream, RawFrame frame, RandomGenerator random)
       throws IOException {
     appendMasked(stream, frame, random);
     stream.flush();
   }
 
-  /** The same without a flush, so that several frames go out together. */
+  /** Writes a masked frame without flushing, so that several frames can be sent together. */
   public static void appendMasked(OutputStream stream, RawFrame frame, RandomGenerator random)
       throws IOException {
     DataOutputStream out = new DataOutputStream(stream);

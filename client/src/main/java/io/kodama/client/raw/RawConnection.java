@@ -25,13 +25,15 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A WebSocket that sends whatever a test wants and lets it await frames and the close code. A
- * virtual thread reads all that comes, answers pings, and keeps it until it is awaited; {@link
- * #pauseReading()} stops that, to play the client that is too slow. Any thread may call.
+ * A WebSocket for tests that sends arbitrary data and awaits frames and the close code.
+ * Thread-safe.
+ *
+ * <p>A virtual thread answers pings and buffers incoming frames until they are awaited. {@link
+ * #pauseReading()} stops it, to simulate a slow client.
  */
 public final class RawConnection implements AutoCloseable {
 
-  /** The close code seen when the connection ended without a close frame. */
+  /** The close code reported when the connection ends without a close frame. */
   public static final int ABNORMAL = 1006;
 
   private static final int RECEIVE_BUFFER = 16 * 1024;
@@ -55,16 +57,16 @@ public final class RawConnection implements AutoCloseable {
   }
 
   /**
-   * Opens {@code /ws} under {@code http(s)://host:port}.
+   * Opens {@code /ws} on {@code http(s)://host:port}.
    *
-   * @throws IOException when it cannot connect or the upgrade is refused; the message holds the
-   *     status line
+   * @throws IOException if the connection fails or the upgrade is rejected; the message includes
+   *     the status line
    */
   public static RawConnection open(URI base) throws IOException {
     return open(base, List.of("Sec-WebSocket-Protocol: kodama.v1"));
   }
 
-  /** The same with these header lines besides the necessary ones. */
+  /** Opens {@code /ws} with these header lines in addition to the required ones. */
   public static RawConnection open(URI base, List<String> headers) throws IOException {
     Socket socket = openSocket(base);
     try {
@@ -92,7 +94,7 @@ public final class RawConnection implements AutoCloseable {
     }
   }
 
-  /** A bare socket to that server, for handshakes that are slow or broken. */
+  /** Opens a plain socket to the server, for testing slow or invalid handshakes. */
   public static Socket openSocket(URI base) throws IOException {
     boolean secure = "https".equals(base.getScheme()) || "wss".equals(base.getScheme());
     Socket socket = secure ? SSLSocketFactory.getDefault().createSocket() : new Socket();
@@ -115,7 +117,7 @@ public final class RawConnection implements AutoCloseable {
     sendFrame(new RawFrame(true, RawFrame.BINARY, bytes));
   }
 
-  /** Any frame, masked as a client must. */
+  /** Sends any frame, masked as required for clients. */
   public void sendFrame(RawFrame frame) throws IOException {
     writing.lock();
     try {
@@ -125,7 +127,7 @@ public final class RawConnection implements AutoCloseable {
     }
   }
 
-  /** Any bytes, outside of any frame. */
+  /** Sends raw bytes without framing. */
   public void sendBytes(byte[] bytes) throws IOException {
     writing.lock();
     try {
@@ -142,15 +144,15 @@ public final class RawConnection implements AutoCloseable {
     return await(ServerFrame.Welcome.class, Duration.ofSeconds(60));
   }
 
-  /** The next frame of that type; those before it are dropped. */
+  /** Returns the next frame of the given type, discarding earlier frames. */
   public <T extends ServerFrame> T await(Class<T> type, Duration timeout) {
     return type.cast(await(type::isInstance, timeout));
   }
 
   /**
-   * The next frame that fits; those before it are dropped.
+   * Returns the next matching frame, discarding earlier frames.
    *
-   * @throws AssertionError when none came in time or the connection ended first
+   * @throws AssertionError on timeout or if the connection ends first
    */
   public ServerFrame await(Predicate<? super ServerFrame> fits, Duration timeout) {
     long nanos = timeout.toNanos();
@@ -178,7 +180,10 @@ public final class RawConnection implements AutoCloseable {
     }
   }
 
-  /** The close code; {@link #ABNORMAL} when it ended without one. Reads on if it was paused. */
+  /**
+   * Waits for the close code, which is {@link #ABNORMAL} if there was no close frame. Resumes
+   * reading if paused.
+   */
   public int awaitClose(Duration timeout) {
     long nanos = timeout.toNanos();
     lock.lock();
@@ -200,7 +205,7 @@ public final class RawConnection implements AutoCloseable {
     }
   }
 
-  /** Whether the other side, or the network, has ended it. */
+  /** Returns whether the peer or the network has closed the connection. */
   public boolean isClosed() {
     lock.lock();
     try {
@@ -210,7 +215,7 @@ public final class RawConnection implements AutoCloseable {
     }
   }
 
-  /** The text of every message so far, awaited or not. */
+  /** Returns the text of every message received so far, whether awaited or not. */
   public List<String> texts() {
     lock.lock();
     try {
@@ -220,7 +225,7 @@ public final class RawConnection implements AutoCloseable {
     }
   }
 
-  /** After the message at hand nothing more is taken from the socket. */
+  /** Stops reading from the socket after the current message. */
   public void pauseReading() {
     lock.lock();
     try {
@@ -240,7 +245,7 @@ public final class RawConnection implements AutoCloseable {
     }
   }
 
-  /** Ends the TCP connection with no close frame, as a vanished client does. */
+  /** Closes the TCP connection without a close frame, to simulate a lost client. */
   @Override
   public void close() {
     try {
@@ -266,7 +271,7 @@ public final class RawConnection implements AutoCloseable {
             }
           }
           case RawFrame.PING -> sendFrame(new RawFrame(true, RawFrame.PONG, frame.payload()));
-          case RawFrame.PONG -> {} // to a ping that was sent as a raw frame
+          case RawFrame.PONG -> {} // response to a ping sent as a raw frame
           case RawFrame.CLOSE -> {
             ended(frame.closeCode());
             sendFrame(new RawFrame(true, RawFrame.CLOSE, frame.payload()));

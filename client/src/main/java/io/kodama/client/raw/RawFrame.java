@@ -3,11 +3,12 @@ package io.kodama.client.raw;
 import java.nio.charset.StandardCharsets;
 
 /**
- * One frame of RFC 6455, unmasked.
+ * An unmasked RFC 6455 frame.
  *
  * @param opcode 0 continuation, 1 text, 2 binary, 8 close, 9 ping, 10 pong
  */
-@SuppressWarnings("ArrayRecordComponent") // never compared; a copy per frame would be waste
+@SuppressWarnings(
+    "ArrayRecordComponent") // never compared, and copying each frame would be wasteful
 public record RawFrame(boolean fin, int opcode, byte[] payload) {
 
   public static final int CONTINUATION = 0;
@@ -34,14 +35,14 @@ public record RawFrame(boolean fin, int opcode, byte[] payload) {
     return new String(payload, StandardCharsets.UTF_8);
   }
 
-  /** The words of a close frame; empty when it has none. */
+  /** Returns the reason of a close frame, or an empty string if it has none. */
   public String closeReason() {
     return payload.length <= 2
         ? ""
         : new String(payload, 2, payload.length - 2, StandardCharsets.UTF_8);
   }
 
-  /** The code of a close frame; 1005 when it has none. */
+  /** Returns the code of a close frame, or 1005 if it has none. */
   public int closeCode() {
     return payload.length < 2 ? 1005 : ((payload[0] & 0xff) << 8) | (payload[1] & 0xff);
   }

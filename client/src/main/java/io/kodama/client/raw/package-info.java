@@ -1,8 +1,9 @@
 /**
- * A WebSocket (RFC 6455) by hand on a blocking socket: the frames on streams, which the live client
- * uses too, and {@link io.kodama.client.raw.RawConnection}, for tests and fault injection, which
- * sends any bytes, well formed or not, and shows what came back, close code included. Not for
- * applications.
+ * Low-level WebSocket (RFC 6455) support on a blocking socket. Not intended for applications.
+ *
+ * <p>Contains the frame encoding, which the client also uses, and {@link
+ * io.kodama.client.raw.RawConnection} for tests and fault injection, which sends arbitrary bytes
+ * and exposes the responses and the close code.
  */
 @NullMarked
 package io.kodama.client.raw;

@@ -2,7 +2,7 @@ package io.kodama.client.ws;
 
 import java.io.IOException;
 
-/** The other side ended the connection with a close frame. */
+/** Indicates that the peer closed the connection with a close frame. */
 public final class ClosedByPeerException extends IOException {
 
   private static final long serialVersionUID = 1L;
@@ -16,7 +16,7 @@ public final class ClosedByPeerException extends IOException {
     this.reason = reason;
   }
 
-  /** The close code; 1005 when the frame had none. */
+  /** Returns the close code, or 1005 if the frame had none. */
   public int code() {
     return code;
   }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The server answered the upgrade with something other than a WebSocket. */
+/** Indicates that the server did not accept the WebSocket upgrade. */
 public final class HandshakeException extends IOException {
 
   private static final long serialVersionUID = 1L;
@@ -18,12 +18,12 @@ public final class HandshakeException extends IOException {
     this.retryAfter = retryAfter;
   }
 
-  /** The HTTP status; 0 when it was not HTTP. */
+  /** Returns the HTTP status code, or 0 if the response was not HTTP. */
   public int status() {
     return status;
   }
 
-  /** What {@code Retry-After} says, in whole seconds. */
+  /** Returns the value of {@code Retry-After} in whole seconds, or null. */
   public @Nullable Duration retryAfter() {
     return retryAfter;
   }

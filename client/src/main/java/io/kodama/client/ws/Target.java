@@ -7,13 +7,13 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a WebSocket goes, and how.
+ * The address and options of a WebSocket connection.
  *
- * @param server {@code http(s)://host:port}, or {@code ws(s)}; {@code /ws} is appended
- * @param from the local address to connect from; null for the system's choice
- * @param tls the trust and keys for {@code https}; null for the system's
- * @param timeout how long the TCP connection, TLS and the upgrade may take together
- * @param maxMessageBytes longest message that is taken
+ * @param server {@code http(s)://host:port} or {@code ws(s)://host:port}; {@code /ws} is appended
+ * @param from the local address, or null to let the system choose
+ * @param tls the TLS context for {@code https}, or null for the system's
+ * @param timeout the total time allowed for the TCP connection, TLS and the upgrade
+ * @param maxMessageBytes the maximum size of an incoming message
  */
 public record Target(
     URI server,
@@ -37,7 +37,7 @@ public record Target(
     return server.getPort() > 0 ? server.getPort() : secure() ? 443 : 80;
   }
 
-  /** The request target of the upgrade. */
+  /** Returns the request target of the upgrade. */
   String path() {
     String prefix = server.getRawPath() == null ? "" : server.getRawPath();
     return prefix.replaceAll("/+$", "") + "/ws";

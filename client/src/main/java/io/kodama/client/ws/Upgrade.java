@@ -15,14 +15,14 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** The client's half of the opening handshake (RFC 6455, 4.1). */
+/** The client side of the WebSocket opening handshake (RFC 6455, 4.1). */
 final class Upgrade {
 
   static final String PROTOCOL = "kodama.v1";
 
   private static final String GUID = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
 
-  /** Longest answer that is read. */
+  /** Maximum size of the response headers. */
   private static final int MAX_HEAD = 16 * 1024;
 
   private final Target target;
@@ -52,9 +52,9 @@ final class Upgrade {
   }
 
   /**
-   * Reads the answer to its end and not a byte further.
+   * Reads and verifies the response, consuming nothing past its end.
    *
-   * @throws HandshakeException when it is not the agreement to this upgrade
+   * @throws HandshakeException if the response does not accept this upgrade
    */
   void check(InputStream in) throws IOException {
     String[] lines = head(in).split("\r?\n");
@@ -114,7 +114,7 @@ final class Upgrade {
     return new HandshakeException(message, status, retryAfter);
   }
 
-  /** What a server must answer to that key. */
+  /** Returns the expected {@code Sec-WebSocket-Accept} value for a key. */
   static String accept(String key) {
     try {
       byte[] sha1 =

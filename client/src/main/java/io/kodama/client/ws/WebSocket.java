@@ -24,25 +24,27 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One WebSocket from the client's side. One thread opens it and then reads; any other thread may
- * write, and {@link #close} from anywhere ends whatever blocks. Reading never waits for writing: a
- * ping is kept, the newest only (RFC 6455, 5.5.3), until somebody calls {@link #answerPing}.
+ * A client WebSocket. One thread opens it and then reads, any other thread may write, and {@link
+ * #close} unblocks all of them.
+ *
+ * <p>Reading never waits for writing: the most recent ping is stored (RFC 6455, 5.5.3) until {@link
+ * #answerPing} is called.
  */
 public final class WebSocket implements AutoCloseable {
 
   private static final int MAX_CONTROL_PAYLOAD = 125;
   private static final long CLOSE_WAIT_MILLIS = 100;
 
-  /** Told of what {@link #receive} does, on the reading thread. Must not block. */
+  /** Observes {@link #receive}, on the reading thread. Must not block. */
   public interface Watcher {
 
-    /** The next frame is awaited. */
+    /** Called before waiting for the next frame. */
     default void waiting() {}
 
-    /** A frame of any kind has come. */
+    /** Called when a frame of any type arrives. */
     default void heard() {}
 
-    /** A ping is to be answered. */
+    /** Called when a ping needs a pong. */
     default void pinged() {}
   }
 
@@ -56,8 +58,8 @@ public final class WebSocket implements AutoCloseable {
   private OutputStream out = OutputStream.nullOutputStream();
 
   /**
-   * @param random for masks and the handshake; thread-safe, and not to be guessed by what is
-   *     between client and server (RFC 6455, 5.3)
+   * @param random generates the masks and the handshake key; must be thread-safe and unpredictable
+   *     to intermediaries (RFC 6455, 5.3)
    */
   public WebSocket(Target target, RandomGenerator random) {
     this.target = target;
@@ -65,9 +67,9 @@ public final class WebSocket implements AutoCloseable {
   }
 
   /**
-   * Connects and upgrades; tries each address that the host has.
+   * Connects and performs the upgrade, trying each address of the host.
    *
-   * @throws HandshakeException when the server answers but does not agree
+   * @throws HandshakeException if the server responds but does not accept the upgrade
    */
   public void open() throws IOException {
     long deadline = System.nanoTime() + target.timeout().toNanos();
@@ -130,8 +132,8 @@ public final class WebSocket implements AutoCloseable {
   }
 
   /**
-   * How long {@link #receive} may go without a byte before it throws {@link
-   * SocketTimeoutException}, after which the socket can only be closed; zero for ever.
+   * Sets how long {@link #receive} waits for data before it throws {@link SocketTimeoutException},
+   * after which the socket must be closed. Zero disables the timeout.
    */
   public void readTimeout(Duration timeout) throws IOException {
     Socket socket = tcp.get();
@@ -141,10 +143,10 @@ public final class WebSocket implements AutoCloseable {
   }
 
   /**
-   * The UTF-8 bytes of the next text message; blocks until it is there.
+   * Blocks until the next text message arrives and returns its UTF-8 bytes.
    *
-   * @throws ClosedByPeerException when the other side says goodbye; it is answered
-   * @throws IOException when the connection ends in any other way, or what comes is no WebSocket
+   * @throws ClosedByPeerException if the peer sends a close frame, which is echoed
+   * @throws IOException if the connection ends in any other way or the peer violates the protocol
    */
   public byte[] receive(Watcher watcher) throws IOException {
     ByteArrayOutputStream parts = new ByteArrayOutputStream(0);
@@ -185,15 +187,15 @@ public final class WebSocket implements AutoCloseable {
     }
   }
 
-  /** Puts a text message into the buffer; blocks while the socket takes no more. */
+  /** Buffers a text message. Blocks while the socket's send buffer is full. */
   public void send(byte[] utf8) throws IOException {
     append(new RawFrame(true, RawFrame.TEXT, utf8));
   }
 
   /**
-   * Puts the answer to the newest ping into the buffer.
+   * Buffers the pong for the most recent ping.
    *
-   * @return false when there was no ping
+   * @return false if there was no ping
    */
   public boolean answerPing() throws IOException {
     byte[] payload = ping.getAndSet(null);
@@ -204,13 +206,13 @@ public final class WebSocket implements AutoCloseable {
     return true;
   }
 
-  /** Says goodbye; the other side's answer ends {@link #receive}. */
+  /** Sends a close frame. The peer's response ends {@link #receive}. */
   public void sendClose(int code, String reason) throws IOException {
     append(RawFrame.close(code, reason));
     flush();
   }
 
-  /** Writes what is buffered; blocks while the socket takes no more. */
+  /** Writes the buffered frames. Blocks while the socket's send buffer is full. */
   public void flush() throws IOException {
     writing.lock();
     try {
@@ -229,14 +231,14 @@ public final class WebSocket implements AutoCloseable {
     }
   }
 
-  /** Left out when somebody is stuck in writing: the reader must not be stuck with them. */
+  /** Echoes a close frame, unless a writer is blocked, because the reader must not block too. */
   private void answerClose(RawFrame close) {
     try {
       if (writing.tryLock(CLOSE_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
         try {
           FrameStream.writeMasked(out, close, random);
         } catch (IOException gone) {
-          close(); // the other side did not wait for the answer
+          close(); // the peer did not wait for the response
         } finally {
           writing.unlock();
         }
@@ -246,7 +248,7 @@ public final class WebSocket implements AutoCloseable {
     }
   }
 
-  /** Ends the TCP connection, and with it every call that blocks. Idempotent. */
+  /** Closes the TCP connection and unblocks all calls. Idempotent. */
   @Override
   public void close() {
     closed = true;
@@ -255,7 +257,7 @@ public final class WebSocket implements AutoCloseable {
       try {
         socket.close();
       } catch (IOException e) {
-        // A socket that cannot be closed has no connection any more, which is what was wanted.
+        // A failed close still leaves the socket disconnected.
         tcp.set(null);
       }
     }

@@ -1,8 +1,10 @@
 /**
- * The WebSocket of the live client (RFC 6455), on a blocking socket: one virtual thread reads, one
- * writes. Instead of the JDK's own because a client of many connections wants what that does not
- * give: several frames in one write, pings that never make the reader wait for the writer, a local
- * address to connect from, the status of a refused upgrade, and a few kilobytes a connection.
+ * The client's WebSocket (RFC 6455) on a blocking socket, with one virtual thread reading and one
+ * writing.
+ *
+ * <p>It replaces the JDK's WebSocket to support many connections: several frames per write, pings
+ * that never block the reader on the writer, a configurable local address, the status of a rejected
+ * upgrade, and a few kilobytes of memory per connection.
  */
 @NullMarked
 package io.kodama.client.ws;

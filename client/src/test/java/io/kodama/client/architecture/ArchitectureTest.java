@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Which package of the client may use which: a table without cycles. */
+/** Enforces the acyclic dependencies between the client's packages. */
 class ArchitectureTest {
 
   private static final String BASE = "io.kodama.client";

@@ -4,18 +4,18 @@ import io.kodama.client.frame.Changes;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.Message;
 
-/** How the fake server treats its clients; all is well unless overridden. Any thread. */
+/** Controls how the fake server responds. The defaults behave correctly. Called from any thread. */
 public interface Behaviour {
 
-  /** What becomes of a {@code send}. */
+  /** The outcome of a {@code send}. */
   enum Fate {
     ACK,
     ACK_TWICE,
-    /** Stored, and the connection lost before the ack. */
+    /** The message is stored, and the connection drops before the ack. */
     STORE_AND_DROP,
-    /** Neither stored nor acked; the connection is lost. */
+    /** The message is not stored, and the connection drops. */
     DROP,
-    /** Neither stored nor acked, and nothing said. */
+    /** The message is ignored without a response. */
     SWALLOW,
     BUSY,
     RATE_LIMITED,
@@ -23,25 +23,29 @@ public interface Behaviour {
     NOT_MEMBER
   }
 
-  /** What becomes of a live message on one connection. */
+  /** How a live message is delivered on one connection. */
   enum Push {
     PASS,
     LOSE,
     TWICE,
-    /** Kept back until the next one has been pushed. */
+    /** The message is delayed until the next one has been pushed. */
     LATE
   }
 
   /**
-   * The HTTP status that answers an upgrade: 101, something else, or 0 for silence.
+   * Returns the HTTP status for an upgrade: 101 to accept, any other status to reject, or 0 for no
+   * response.
    *
-   * @param connection counts from 1
+   * @param connection the connection number, starting at 1
    */
   default int upgrade(int connection) {
     return 101;
   }
 
-  /** Whether the hello is welcomed; if not, this has done what is done instead. */
+  /**
+   * Returns whether to send the welcome. An implementation that returns false sends its own
+   * response, if any.
+   */
   default boolean hello(FakeConnection connection, ClientFrame.Hello hello) {
     return true;
   }
@@ -54,17 +58,19 @@ public interface Behaviour {
     return Push.PASS;
   }
 
-  /** The same of changes; {@link Push#LATE} is {@link Push#LOSE}. */
+  /** Returns how to deliver changes. {@link Push#LATE} is treated as {@link Push#LOSE}. */
   default Push push(FakeConnection connection, Changes changes) {
     return Push.PASS;
   }
 
-  /** The status with which a call about a room is refused; 0 when it is not. */
+  /** Returns the error status for a room request, or 0 to handle it normally. */
   default int http(String requestLine) {
     return 0;
   }
 
-  /** Whether a frame is answered at all; if not, this may have done something instead. */
+  /**
+   * Returns whether to handle the frame. An implementation that returns false may respond itself.
+   */
   default boolean frame(FakeConnection connection, ClientFrame frame) {
     return true;
   }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** One client of the fake server. */
+/** A client connection to the fake server. */
 public final class FakeConnection {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -47,17 +47,17 @@ public final class FakeConnection {
     this.server = server;
   }
 
-  /** Counts from 1. */
+  /** Returns the connection number, starting at 1. */
   public int number() {
     return number;
   }
 
-  /** What the client has said. */
+  /** Returns the frames received from the client. */
   public List<ClientFrame> heard() {
     return heard;
   }
 
-  /** The same of one kind. */
+  /** Returns the received frames of one type. */
   public <T extends ClientFrame> List<T> heard(Class<T> type) {
     return heard.stream().filter(type::isInstance).map(type::cast).toList();
   }
@@ -66,7 +66,7 @@ public final class FakeConnection {
     return pongs;
   }
 
-  /** The code of the client's close frame; 0 without one. */
+  /** Returns the code of the client's close frame, or 0 if there was none. */
   public int closeCode() {
     return closeCode;
   }
@@ -126,18 +126,18 @@ public final class FakeConnection {
         }
       }
     } catch (IOException | UncheckedIOException e) {
-      // the client, or the test, has ended it
+      // closed by the client or the test
     } finally {
       drop();
     }
   }
 
-  /** A frame as the server has it. */
+  /** Sends a server frame. */
   public void say(ServerFrame frame) {
     say(WireJson.writeFrame(frame));
   }
 
-  /** Any frame, or several in one message. */
+  /** Sends arbitrary frames in one WebSocket message. */
   public void say(ObjectNode... frames) {
     List<String> texts = new ArrayList<>();
     for (ObjectNode frame : frames) {
@@ -158,7 +158,7 @@ public final class FakeConnection {
     write(new RawFrame(true, RawFrame.PING, RawFrame.text(payload).payload()));
   }
 
-  /** Says goodbye and waits for nothing. */
+  /** Sends a close frame without waiting for the response. */
   public void close(int code) {
     write(RawFrame.close(code, "the test wants it"));
     try {
@@ -168,7 +168,7 @@ public final class FakeConnection {
     }
   }
 
-  /** Ends it as a broken network does. */
+  /** Drops the connection to simulate a network failure. */
   public void drop() {
     ended = true;
     try {
@@ -189,7 +189,7 @@ public final class FakeConnection {
     }
   }
 
-  /** A live message, or what the behaviour makes of it. */
+  /** Pushes a live message, subject to the configured behavior. */
   void push(Post message) {
     ObjectNode frame = WireJson.typed("message", message);
     writing.lock();
@@ -211,7 +211,7 @@ public final class FakeConnection {
     }
   }
 
-  /** Changes of messages, or what the behaviour makes of them. */
+  /** Pushes message changes, subject to the configured behavior. */
   void push(Changes changes) {
     ObjectNode frame = WireJson.writeChanges(changes);
     try {

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** The live events of the fake server, with what its rooms keep of them. Any thread. */
+/** The live events and retained values of the fake server. Thread-safe. */
 public final class FakeEvents {
 
   private static final Instant TIME = Instant.parse("2026-01-02T03:04:05.678Z");
@@ -49,7 +49,7 @@ public final class FakeEvents {
     }
   }
 
-  /** The application's backend says something. */
+  /** Publishes an event as the application backend. */
   public void tell(String roomId, String name, String data, @Nullable Keep keep) {
     tell(new ClientFrame.Event(roomId, name, data, keep), null);
   }
@@ -85,7 +85,7 @@ public final class FakeEvents {
     }
   }
 
-  /** A day has passed, say: nobody is told. */
+  /** Expires all retained values without notifying clients. */
   public void forget() {
     lock.lock();
     try {
@@ -109,7 +109,7 @@ public final class FakeEvents {
     }
   }
 
-  /** The rooms that a connection watches. */
+  /** Returns the rooms that a connection watches. */
   public List<String> watchedBy(FakeConnection connection) {
     lock.lock();
     try {

@@ -14,20 +14,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The calls of the HTTP API that the live client makes. */
+/** Implements the HTTP endpoints that the WebSocket client uses. */
 final class FakeHttp {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int PAGE = 50;
 
-  /** Method, room, and what follows it. */
+  /** Captures the method, the room ID and the rest of the path. */
   private static final Pattern OF_A_ROOM =
       Pattern.compile("(\\w+) /api/v1/rooms/([^/?]+)/(\\S+).*");
 
   private static final Pattern OF_A_MESSAGE =
       Pattern.compile("messages/(\\d+)(?:/(\\w+)/?(\\S*))?");
 
-  /** An answer; no body for 204. */
+  /** An HTTP response. The body is null for status 204. */
   record Answer(int status, @Nullable JsonNode body) {
 
     private static Answer ok(JsonNode body) {
@@ -45,7 +45,7 @@ final class FakeHttp {
     this.server = server;
   }
 
-  /** Null when it is not for this API. */
+  /** Returns the response, or null if the request is not for this API. */
   @Nullable Answer answer(String requestLine, String body) throws IOException {
     if (requestLine.startsWith("GET /api/v1/rooms?")) {
       return Answer.ok(server.roomPage((int) number(requestLine, "cursor", 0)));

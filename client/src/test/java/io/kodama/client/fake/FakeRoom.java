@@ -16,8 +16,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages of one room as they are now, as its reader {@link FakeServer#ME} sees them. The
- * server has its lock.
+ * The current messages of one room, as seen by {@link FakeServer#ME}. Guarded by the server's lock.
  */
 final class FakeRoom {
 
@@ -26,10 +25,10 @@ final class FakeRoom {
   private final String roomId;
   private final List<Post> log = new ArrayList<>();
 
-  /** Who reacted, by message and reaction, the first first. */
+  /** The users who reacted, by message and reaction, oldest first. */
   private final Map<Long, Map<String, List<String>>> reactors = new LinkedHashMap<>();
 
-  /** When the reader's own reactions changed, by message. */
+  /** The revision at which the user's own reactions last changed, by message. */
   private final Map<Long, Long> ownRevs = new HashMap<>();
 
   private long rev;
@@ -46,7 +45,7 @@ final class FakeRoom {
     return rev;
   }
 
-  /** Null when the same message is there. */
+  /** Appends a message, or returns null if it is a duplicate. */
   @Nullable Post add(String userId, String clientId, String content, String type) {
     if (log.stream()
         .map(Post::message)
@@ -63,7 +62,7 @@ final class FakeRoom {
     return post;
   }
 
-  /** A backup of that state is restored. */
+  /** Simulates restoring a backup taken at this position. */
   void restore(int lastSeq, long lastRev) {
     log.subList(lastSeq, log.size()).clear();
     log.replaceAll(post -> post.rev() <= lastRev ? post : Post.of(post.message()).build());
@@ -136,7 +135,7 @@ final class FakeRoom {
         users.contains(FakeServer.ME));
   }
 
-  /** One that changes nothing has no {@code rev}. */
+  /** Applies a change. A change without effect gets no new {@code rev}. */
   private void change(long seq, UnaryOperator<Post> what) {
     Post before = get(seq);
     Post after = what.apply(before);
@@ -168,7 +167,7 @@ final class FakeRoom {
     return new Changes(roomId, afterRev, hasMore ? page.getLast().rev() : rev, page, hasMore);
   }
 
-  /** What a connection is told unasked: whose a reaction is, only where that changed. */
+  /** Returns the changes to push. They mark the user's own reactions only where those changed. */
   Changes news(long afterRev) {
     Changes all = changes(afterRev, 0, Integer.MAX_VALUE);
     List<Post> posts =

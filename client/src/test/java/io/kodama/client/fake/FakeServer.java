@@ -41,14 +41,14 @@ import javax.net.ServerSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A chat of one user, {@code me}, with rooms that tests fill. One log per room; {@code (user,
- * client_id)} is one message. Any thread.
+ * A fake server for one user, {@code me}, with rooms that tests populate. Each room has one log,
+ * deduplicated by {@code (user, client_id)}. Thread-safe.
  */
 public final class FakeServer implements AutoCloseable {
 
   public static final String ME = "me";
 
-  /** Small, so that a server that stops reading is noticed by what is written to it. */
+  /** Small, so that the client's writes block soon after the server stops reading. */
   private static final int RECEIVE_BUFFER = 64 * 1024;
 
   private static final Instant TIME = Instant.parse("2026-01-02T03:04:05.678Z");
@@ -75,7 +75,7 @@ public final class FakeServer implements AutoCloseable {
   }
 
   /**
-   * @param scheme what its address begins with
+   * @param scheme the URI scheme of its address
    */
   public FakeServer(ServerSocketFactory sockets, String scheme) {
     this.scheme = scheme;
@@ -107,20 +107,20 @@ public final class FakeServer implements AutoCloseable {
     return this;
   }
 
-  /** How many rooms a welcome and a page of {@code GET /rooms} hold. */
+  /** Sets the number of rooms in a welcome and in a page of {@code GET /rooms}. */
   public FakeServer pages(int inWelcome, int inPage) {
     welcomeRooms = inWelcome;
     pageRooms = inPage;
     return this;
   }
 
-  /** Goes with every answer that refuses an upgrade. */
+  /** Sets the {@code Retry-After} header for rejected upgrades. */
   public FakeServer retryAfter(String seconds) {
     retryAfter = seconds;
     return this;
   }
 
-  // --- what tests do and look at
+  // --- test controls and inspection
 
   public FakeServer room(String... roomIds) {
     lock.lock();
@@ -134,19 +134,19 @@ public final class FakeServer implements AutoCloseable {
     }
   }
 
-  /** Another user says something. */
+  /** Posts a message from another user. */
   public void post(String roomId, String content) {
     store(roomId, "other", UUID.randomUUID().toString(), content, "text", true);
   }
 
-  /** The same so often, and nobody is told. */
+  /** Stores messages from another user without pushing them. */
   public void postUntold(String roomId, int messages) {
     for (int i = 0; i < messages; i++) {
       store(roomId, "other", UUID.randomUUID().toString(), "untold", "text", false);
     }
   }
 
-  /** A backup is restored: what came after a place is gone. */
+  /** Simulates restoring a backup by discarding all later messages. */
   public void restore(String roomId, int lastSeq) {
     restore(roomId, lastSeq, Long.MAX_VALUE);
   }
@@ -165,7 +165,7 @@ public final class FakeServer implements AutoCloseable {
     return posts(roomId).stream().map(Post::message).toList();
   }
 
-  /** What a fresh read gives. */
+  /** Returns the current state of a room's messages. */
   public List<Post> posts(String roomId) {
     return inRoom(roomId, room -> room == null ? List.of() : List.copyOf(room.log()));
   }
@@ -175,9 +175,9 @@ public final class FakeServer implements AutoCloseable {
   }
 
   /**
-   * Looks at a room, or changes its messages: then everybody who wants to hear of it does.
+   * Reads or changes a room, and pushes any changes to the subscribed connections.
    *
-   * @param what is given null when there is no such room
+   * @param what receives null if the room does not exist
    */
   <T> T inRoom(String roomId, Function<@Nullable FakeRoom, T> what) {
     lock.lock();
@@ -198,7 +198,7 @@ public final class FakeServer implements AutoCloseable {
     }
   }
 
-  /** Another user edits a message. */
+  /** Edits a message as another user. */
   public void edit(String roomId, long seq, String content) {
     change(roomId, room -> room.edit(seq, content));
   }
@@ -233,7 +233,7 @@ public final class FakeServer implements AutoCloseable {
     }
   }
 
-  /** Every connection ever, the oldest first. */
+  /** Returns all connections so far, oldest first. */
   public List<FakeConnection> connections() {
     return connections;
   }
@@ -242,12 +242,12 @@ public final class FakeServer implements AutoCloseable {
     return connections.getLast();
   }
 
-  /** What clients have said, over all connections. */
+  /** Returns the frames of one type received on all connections. */
   public <T extends ClientFrame> List<T> heard(Class<T> type) {
     return connections.stream().flatMap(connection -> connection.heard(type).stream()).toList();
   }
 
-  /** The first lines of all calls of the HTTP API. */
+  /** Returns the request lines of all HTTP API calls. */
   public List<String> requests() {
     return requests;
   }
@@ -377,7 +377,7 @@ public final class FakeServer implements AutoCloseable {
     out.flush();
   }
 
-  // --- the protocol
+  // --- WebSocket protocol
 
   void handle(FakeConnection connection, ClientFrame frame) {
     if (!behaviour.frame(connection, frame)) {
@@ -400,7 +400,7 @@ public final class FakeServer implements AutoCloseable {
     }
   }
 
-  /** What a hello is answered with. */
+  /** Sends the welcome for a hello. */
   public void welcome(FakeConnection connection, ClientFrame.Hello hello) {
     lock.lock();
     try {
@@ -486,7 +486,7 @@ public final class FakeServer implements AutoCloseable {
     }
   }
 
-  /** Answers with what there is. */
+  /** Responds to a sync with the stored messages. */
   public void sync(FakeConnection connection, ClientFrame.Sync sync) {
     PostPage page =
         inRoom(

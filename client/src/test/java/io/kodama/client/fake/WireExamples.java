@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** The examples in {@code docs/wire}, which every client passes. */
+/** Loads the conformance examples in {@code docs/wire}, which every client must pass. */
 public final class WireExamples {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -20,7 +20,7 @@ public final class WireExamples {
 
   private WireExamples() {}
 
-  /** The cases of a file. */
+  /** Returns the examples in a file. */
   public static Stream<JsonNode> of(String file) {
     try {
       JsonNode cases = JSON.readTree(FOLDER.resolve(file).toFile());
@@ -30,17 +30,17 @@ public final class WireExamples {
     }
   }
 
-  /** What goes over the wire in a case of a frame. */
+  /** Returns the wire text of a frame example. */
   public static String text(JsonNode example) {
     return example.has("text") ? example.get("text").textValue() : example.get("frame").toString();
   }
 
-  /** The frame, or frames, that it means. */
+  /** Returns the frame or frames that an example should parse to. */
   public static JsonNode meaning(JsonNode example) {
     return example.has("means") ? example.get("means") : example.get("frame");
   }
 
-  /** The same without some fields, wherever they stand. */
+  /** Returns a copy without the given fields, at any depth. */
   public static JsonNode without(Set<String> fields, JsonNode value) {
     JsonNode copy = value.deepCopy();
     remove(fields, copy);
@@ -55,9 +55,9 @@ public final class WireExamples {
   }
 
   /**
-   * What of an example is missing or different in what was read; empty when all is there.
+   * Returns the expected values that are missing or different in the actual value.
    *
-   * @param leftOut names of fields that this client does not know on purpose
+   * @param leftOut the fields that this client intentionally ignores
    */
   public static List<String> lacking(JsonNode expected, JsonNode actual, Set<String> leftOut) {
     List<String> lacking = new ArrayList<>();
@@ -86,7 +86,7 @@ public final class WireExamples {
     }
   }
 
-  /** An absent field and null are one. */
+  /** Treats an absent field and null as equal. */
   private static boolean same(JsonNode expected, JsonNode actual) {
     return expected.isNull()
         ? actual.isNull() || actual.isMissingNode()

@@ -35,8 +35,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * The other side of the client's codec: what it writes is read, and what it reads is written, by
- * the names of the records' components. A new field needs nothing here.
+ * The server-side counterpart of the client's codec. It maps frames by their record component
+ * names, so new fields need no changes here.
  */
 public final class WireJson {
 
@@ -55,7 +55,7 @@ public final class WireJson {
 
   private WireJson() {}
 
-  /** With milliseconds, also where there are none. */
+  /** Always prints milliseconds, even if they are zero. */
   private static final class InstantWriter extends StdSerializer<Instant> {
 
     private static final long serialVersionUID = 1L;
@@ -87,14 +87,14 @@ public final class WireJson {
     }
   }
 
-  /** What a client says. */
+  /** Parses a client frame. */
   public static ClientFrame readFrame(String text) throws IOException {
     return readFrame(JSON.readTree(text));
   }
 
   public static ClientFrame readFrame(JsonNode frame) throws IOException {
     String type = frame.required("type").textValue();
-    // What applications say in an event is JSON as text.
+    // Event data is held as JSON text.
     JsonNode fields =
         frame.has("data")
             ? ((ObjectNode) frame.deepCopy()).put("data", frame.get("data").toString())
@@ -107,7 +107,7 @@ public final class WireJson {
     throw new IOException("unknown frame " + frame);
   }
 
-  /** The types of frames that a client can say. */
+  /** Returns the wire names of all client frame types. */
   public static String[] clientTypes() {
     return Arrays.stream(ClientFrame.class.getPermittedSubclasses())
         .map(WireJson::typeOf)
@@ -118,7 +118,7 @@ public final class WireJson {
     return SnakeCaseStrategy.INSTANCE.translate(kind.getSimpleName());
   }
 
-  /** What a server says. */
+  /** Encodes a server frame. */
   public static ObjectNode writeFrame(ServerFrame frame) {
     return switch (frame) {
       case ServerFrame.Welcome welcome -> {
@@ -143,7 +143,7 @@ public final class WireJson {
     };
   }
 
-  /** A welcome that says where changes of messages stand. */
+  /** Encodes a welcome that includes each room's change revision. */
   public static ObjectNode writeWelcome(ServerFrame.Welcome welcome, Map<String, Long> revs) {
     ObjectNode json = writeFrame(welcome);
     for (JsonNode room : json.path("rooms")) {
@@ -187,7 +187,7 @@ public final class WireJson {
     return json;
   }
 
-  /** What a {@code send}, or the body of a {@code POST}, says. */
+  /** Parses a {@code send} frame or the body of a {@code POST}. */
   public static NewPost readPost(String roomId, JsonNode send) {
     NewPost post =
         NewPost.to(roomId, send.required("content").textValue())
@@ -208,7 +208,7 @@ public final class WireJson {
     return JSON.createObjectNode().put("type", type).setAll(write(frame));
   }
 
-  /** Any record, under the names that it has on the wire. */
+  /** Encodes any record with its wire field names. */
   public static ObjectNode write(Object value) {
     return JSON.valueToTree(value);
   }

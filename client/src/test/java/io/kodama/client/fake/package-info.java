@@ -1,6 +1,6 @@
 /**
- * A server that speaks the protocol over real sockets, from memory, and goes wrong in every way
- * that a test asks for.
+ * An in-memory server that implements the protocol over real sockets and injects the faults that a
+ * test configures.
  */
 @NullMarked
 package io.kodama.client.fake;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FileOutboxIT {
 
-  /** Three messages, of which one was removed. */
+  /** A release 1 file with three messages, one of them removed. */
   private static final String OF_RELEASE_1 =
       "S0RNT1VUMQoAAAAneXXVCgEAAAAAAAAAAQAAAAAAAAACAAFhAAAACeOBk+OBoOOBvgAEdGV4dAAAACLxqcEuAQAA"
           + "AAAAAAABAAAAAAAAAAMAAWEAAAAEZ29uZQAEdGV4dAAAABGCSj7rAgAAAAAAAAABAAAAAAAAAAMAAAAgK+nI"
@@ -227,12 +227,12 @@ class FileOutboxIT {
       for (String line = out.readLine(); line != null; line = out.readLine()) {
         taken.add(line);
         if (taken.size() == 100) {
-          writer.toHandle().destroyForcibly(); // and what it wrote can still be read
+          writer.toHandle().destroyForcibly(); // its output remains readable
         }
       }
     }
     if (!taken.isEmpty() && taken.getLast().length() < 36) {
-      taken.removeLast(); // torn by the kill
+      taken.removeLast(); // truncated by the kill
     }
 
     assertThat(taken).hasSizeGreaterThanOrEqualTo(100);

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/** Puts messages into an outbox until it is killed, and says which it has put. */
+/** Adds messages to an outbox until it is killed, and prints the ID of each one added. */
 final class OutboxWriter {
 
   private OutboxWriter() {}

@@ -20,16 +20,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** That the codec writes and reads the frames that {@code docs/wire} gives as examples. */
+/** Verifies the codec against the frame examples in {@code docs/wire}. */
 class WireExamplesTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Of a room's change an application hears which room, and reads the rest by HTTP. */
+  /** Room frame fields that are not compared. Applications read the room's details over HTTP. */
   private static final Set<String> OF_A_ROOM =
       Set.of("room_type", "name", "members_count", "last_rev", "user_id", "role", "archived");
 
-  /** What the frames of release 1 do not tell of messages. */
+  /** Message fields that release 1 frames do not expose. */
   private static final Set<String> OF_POSTS =
       Set.of(
           "buttons",
@@ -48,7 +48,7 @@ class WireExamplesTest {
           "mentions",
           "files");
 
-  /** With what they do not say. */
+  /** Client frame fields that release 1 frames do not send. */
   private static final Set<String> OF_NEW_POSTS =
       Set.of(
           "changes",
@@ -60,7 +60,7 @@ class WireExamplesTest {
           "quiet",
           "file_ids");
 
-  /** Frames that only those hear who ask for them. */
+  /** Frame types that clients receive only if they opt in. */
   private static final Set<String> UNHEARD =
       Set.of("changes", "unread", "people", "state", "event");
 
@@ -92,7 +92,7 @@ class WireExamplesTest {
     assertThat(WireJson.readFrame(codec.encode(frame))).isEqualTo(frame);
   }
 
-  /** What is said about a message, and the wish to hear of changes. */
+  /** Includes message options and the subscription to changes. */
   @ParameterizedTest
   @MethodSource("clientFrames")
   void shouldWriteAllThatAClientSays(JsonNode example) throws IOException {
@@ -120,7 +120,7 @@ class WireExamplesTest {
         .contains(WireJson.clientTypes());
   }
 
-  /** What is read is also what the fake server would have written. */
+  /** Also verifies that the fake server writes the same frames. */
   @ParameterizedTest
   @MethodSource("serverFrames")
   void shouldReadWhatAServerSays(JsonNode example) throws IOException {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each call of the HTTP API as PROTOCOL has it, and what its refusals become. */
+/** Tests each HTTP API call against the protocol, and the mapping of error responses. */
 class KodamaApiIT {
 
   private static final Instant TIME = Instant.parse("2026-01-02T03:04:05.678Z");
@@ -280,7 +280,7 @@ class KodamaApiIT {
     assertThat(api.ready()).isFalse();
   }
 
-  // --- refusals
+  // --- errors
 
   @ParameterizedTest
   @CsvSource({

@@ -8,7 +8,10 @@ import java.time.ZoneId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What the calls for messages ask for; {@link WireExamplesIT} has what they say and are told. */
+/**
+ * Tests the request lines of the message API. {@link WireExamplesIT} covers the request and
+ * response bodies.
+ */
 class PostApiIT {
 
   private final StubServer server = new StubServer();

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A file on its way to a server that breaks its connections. */
+/** Tests uploads to a server that drops its connections. */
 class SendingIT {
 
   private static final int SIZE = 3_000_000;
@@ -42,10 +42,10 @@ class SendingIT {
   private final ByteArrayOutputStream received = new ByteArrayOutputStream();
   private final List<String> asked = new CopyOnWriteArrayList<>();
 
-  /** After how many bytes the next requests break. */
+  /** The byte counts after which the next requests are cut off. */
   private final Deque<Integer> cuts = new ConcurrentLinkedDeque<>();
 
-  /** Whether the server reads what comes, and refuses it. */
+  /** Whether the server reads the body and then rejects it. */
   private volatile boolean refuses;
 
   private final byte[] bytes = new byte[SIZE];
@@ -83,7 +83,7 @@ class SendingIT {
       Integer cut = cuts.poll();
       received.writeBytes(cut == null ? body.readAllBytes() : body.readNBytes(cut));
       if (cut != null) {
-        throw new IOException("cut"); // which closes the connection
+        throw new IOException("cut"); // closes the connection
       }
     }
     if (exchange.getRequestMethod().equals("GET")) {
@@ -149,7 +149,7 @@ class SendingIT {
         .hasCauseInstanceOf(InterruptedIOException.class);
   }
 
-  /** As when its disk is full: it reads, and keeps nothing. */
+  /** Simulates a full disk: the server reads the body but stores nothing. */
   @Test
   void shouldGiveUpWhereEverythingIsRefused() {
     refuses = true;

@@ -16,19 +16,19 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Answers as it is told, and keeps what it was asked. */
+/** An HTTP server that returns configured responses and records the requests. */
 public final class StubServer implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
-   * What came.
+   * A recorded request.
    *
-   * @param target method, path and query
+   * @param target the method, path and query
    */
   public record Asked(String target, @Nullable String authorization, JsonNode body) {}
 
-  /** What goes back; an empty {@code retryAfter} is no header. */
+  /** A response to return. An empty {@code retryAfter} omits the header. */
   public record Answer(int status, String type, String body, String retryAfter) {
 
     public static Answer json(int status, String body) {

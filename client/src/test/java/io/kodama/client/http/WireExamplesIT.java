@@ -29,10 +29,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** That each call writes and reads the bodies that {@code docs/wire} gives as examples. */
+/** Verifies each call's request and response bodies against the examples in {@code docs/wire}. */
 class WireExamplesIT {
 
-  /** What the records of this client leave out. */
+  /** Response fields that this client's records omit. */
   private static final Set<String> LEFT_OUT =
       Set.of(
           "created_at",
@@ -56,16 +56,19 @@ class WireExamplesIT {
           "notification_settings",
           "last_message");
 
-  /** This client renames people, and leaves the rest of a profile to the web chat. */
+  /** Profile fields that this client does not send. It only changes the display name. */
   private static final Set<String> OF_A_PROFILE = Set.of("reading", "status", "working_hours");
 
-  /** A call with the fields of an example's request; null for one that answers nothing. */
+  /**
+   * Invokes an API call with an example's request fields. Returns null if the call has no response
+   * body.
+   */
   @FunctionalInterface
   private interface Call {
     @Nullable Object make(KodamaApi api, JsonNode body);
   }
 
-  /** The calls that this client has, by their {@code operationId}. */
+  /** The calls that this client implements, by {@code operationId}. */
   private static final Map<String, Call> CALLS =
       Map.ofEntries(
           entry(
@@ -303,7 +306,7 @@ class WireExamplesIT {
     }
   }
 
-  /** Calls that answer with a list have it in the one field of the answer. */
+  /** Compares a result with an example. A list result corresponds to the response's only field. */
   private static List<String> lacking(JsonNode meaning, Object read) {
     if (!(read instanceof List<?> list)) {
       return WireExamples.lacking(meaning, WireJson.write(read), LEFT_OUT);
@@ -322,7 +325,7 @@ class WireExamplesIT {
     return lacking;
   }
 
-  /** As the wire has them: the file's fields beside the others. */
+  /** Converts to the wire format, in which the file's fields are flattened. */
   private static ObjectNode files(FilePage page) {
     ObjectNode answer = WireJson.write(page);
     answer
@@ -332,7 +335,7 @@ class WireExamplesIT {
     return answer;
   }
 
-  /** As the wire has them: the matches among the fields of the message, each as a pair. */
+  /** Converts to the wire format, in which the matches are pairs in a field of the message. */
   private static ObjectNode found(FoundPage page) {
     ObjectNode answer = WireJson.write(page);
     ArrayNode messages = answer.putArray("messages");
@@ -355,7 +358,7 @@ class WireExamplesIT {
     return buttons;
   }
 
-  /** As it goes over the wire. */
+  /** Converts a bot response to the wire format. */
   private static Map<String, String> told(@Nullable String text) {
     return text == null ? Map.of() : Map.of("text", text);
   }

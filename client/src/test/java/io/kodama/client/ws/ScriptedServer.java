@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ServerSocketFactory;
 
-/** Takes one connection and does with it what the test says. */
+/** Accepts one connection and runs a test script on it. */
 final class ScriptedServer implements AutoCloseable {
 
-  /** What is done with the connection, after the request was read. */
+  /** Handles the connection after the request has been read. */
   interface Script {
     void run(List<String> request, InputStream in, OutputStream out) throws IOException;
   }
@@ -39,7 +39,7 @@ final class ScriptedServer implements AutoCloseable {
     Thread.ofVirtual().start(() -> serve(script));
   }
 
-  /** One that agrees to the upgrade first. */
+  /** Returns a server that accepts the upgrade before running the script. */
   static ScriptedServer upgrading(Script script) {
     return new ScriptedServer(
         (request, in, out) -> {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Over TLS the server must be trusted, and be the one that was meant. */
+/** Verifies certificate trust and hostname verification. */
 class TlsIT {
 
   private static final char[] PASSWORD = "changeit".toCharArray();
@@ -33,7 +33,7 @@ class TlsIT {
 
   private static SSLContext tls;
 
-  /** A certificate for {@code localhost} and no other name. */
+  /** Creates a certificate for {@code localhost} only. */
   @BeforeAll
   static void makeCertificate() throws IOException, InterruptedException, GeneralSecurityException {
     Path store = folder.resolve("store.p12");

@@ -22,12 +22,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@SuppressWarnings("try") // closing, once or twice, is what is tested
+@SuppressWarnings("try") // the tests call close() explicitly, sometimes twice
 class WebSocketIT {
 
   private static final WebSocket.Watcher NOBODY = new WebSocket.Watcher() {};
 
-  // --- the upgrade
+  // --- handshake
 
   @Test
   void shouldAskForTheProtocolUnderTheGivenPath() throws IOException {
@@ -213,7 +213,7 @@ class WebSocketIT {
     }
   }
 
-  // --- writing, and both
+  // --- writing and closing
 
   @Test
   void shouldWriteSeveralFramesAtOnceAndMasked() throws IOException {

@@ -35,8 +35,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What Helm makes of the chart is what Kubernetes accepts. KEDA's and the Prometheus operator's own
- * kinds are not described here: of these only names are held to each other.
+ * Validates the rendered Helm chart against the Kubernetes models. There are no models for KEDA and
+ * the Prometheus operator, so only the name references of their resources are checked.
  */
 @Tag("system")
 class ChartTest {
@@ -91,7 +91,7 @@ class ChartTest {
           "worker.autoscaling.keda.prometheus",
           "http://prometheus:9090");
 
-  /** Takes no field that the Gateway API does not have; its models would keep it aside. */
+  /** Rejects unknown Gateway API fields, which its models would otherwise collect silently. */
   private static final ObjectMapper GATEWAY_API =
       JsonMapper.builder()
           .annotationIntrospector(
@@ -105,7 +105,10 @@ class ChartTest {
 
   @TempDir Path folder;
 
-  /** Helm shows hooks only to those who install; here they are like everything else. */
+  /**
+   * Copies the chart with its hooks turned into regular resources, because Helm renders hooks only
+   * on install.
+   */
   @BeforeEach
   void copyChartWithoutHooks() throws IOException {
     Path chart = Source.DEPLOY.resolve("helm");
@@ -240,7 +243,7 @@ class ChartTest {
         .hasMessageContaining("httpRoute.gateways");
   }
 
-  /** Behind a controller's pods everybody would have their address, and one limit of sign-ins. */
+  /** Otherwise all clients would have the controller's address and share one sign-in rate limit. */
   @Test
   void shouldBelieveTheControllerWhoARequestIsFrom() {
     assertThat(trustedProxies(render(LEAST)))
@@ -300,7 +303,7 @@ class ChartTest {
     assertThat(scaled).hasSize(3).doesNotHaveDuplicates().isSubsetOf(names(objects, "Deployment"));
   }
 
-  /** KEDA's own {@code cooldownPeriod} is heeded only on the way to none at all. */
+  /** KEDA's {@code cooldownPeriod} applies only when scaling to zero. */
   @Test
   void shouldTakeWorkersAwayAsSlowlyWithKeda() {
     Object keda = in(only(render(LEAST, MOST, KEDA), "ScaledObject"), "spec", "advanced");
@@ -340,7 +343,7 @@ class ChartTest {
         .toList();
   }
 
-  @SuppressWarnings("unchecked") // YAML maps of Kubernetes have names as keys
+  @SuppressWarnings("unchecked") // Kubernetes YAML maps have string keys
   private static Map<String, Object> object(Object document) {
     return (Map<String, Object>) document;
   }

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What Docker reads, held to the promises that stand on top of it. {@code containers} runs it. */
+/**
+ * Checks the Compose file for the properties that its comments describe. The {@code containers}
+ * script runs it.
+ */
 class ComposeTest {
 
   private static final Path FOLDER = Source.DEPLOY.resolve("compose");
@@ -46,7 +49,7 @@ class ComposeTest {
         });
   }
 
-  /** A machine with one processor refuses more, and one may let Docker open fewer files. */
+  /** A single-CPU machine rejects a higher limit, and a host may have a lower open file limit. */
   @Test
   void shouldAskForNoMoreThanEveryMachineHas() {
     services.forEach(
@@ -58,7 +61,10 @@ class ComposeTest {
         });
   }
 
-  /** runc before 1.1.8, which Debian 12 has, gives a folder in memory the mode that it had. */
+  /**
+   * With runc before 1.1.8, as in Debian 12, a tmpfs mount keeps the mode of the underlying
+   * directory.
+   */
   @Test
   void shouldWriteToMemoryOnlyWhereEverybodyMay() {
     Set<String> open =
@@ -127,7 +133,7 @@ class ComposeTest {
     }
   }
 
-  /** What servers are told is what they understand: every variable is one of the documentation. */
+  /** Every server variable must appear in the configuration reference. */
   @Test
   void shouldSetWhatServersKnow() {
     String documented = Source.read(Source.ROOT.resolve("docs/configuration.md"));
@@ -135,12 +141,12 @@ class ComposeTest {
     services.values().stream()
         .filter(service -> "kodama".equals(service.get("image")))
         .flatMap(service -> this.<Object>map(service.get("environment")).keySet().stream())
-        .filter(name -> !name.equals("KODAMA_JAVA_OPTS")) // read by what starts Java
+        .filter(name -> !name.equals("KODAMA_JAVA_OPTS")) // read by the launcher script
         .map(name -> secretFile.matcher(name).replaceAll(""))
         .forEach(name -> assertThat(documented).contains("`" + name + "`"));
   }
 
-  /** Servers may do no more with a service than they need: its files for that are in use. */
+  /** Verifies that the least-privilege configuration of each service is mounted. */
   @Test
   void shouldConfineServersInTheirServices() {
     services.forEach(
@@ -173,7 +179,7 @@ class ComposeTest {
         .containsEntry("KODAMA_DB_USER", "kodama_owner");
   }
 
-  /** Whoever is told of a password in a file finds it there: the one that the service knows. */
+  /** Each configured password file must exist and match the password of its service. */
   @Test
   void shouldGiveEverybodyTheirPasswords(@TempDir Path secrets) throws Exception {
     for (String mount : strings(service("secrets").get("volumes"))) {
@@ -219,7 +225,7 @@ class ComposeTest {
     return Objects.requireNonNull(services.get(name), name);
   }
 
-  @SuppressWarnings("unchecked") // YAML maps of compose have names as keys
+  @SuppressWarnings("unchecked") // Compose YAML maps have string keys
   private <T> Map<String, T> map(@Nullable Object value) {
     return value == null ? Map.of() : (Map<String, T>) value;
   }

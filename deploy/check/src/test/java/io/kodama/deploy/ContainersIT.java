@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Both profiles of Compose as people run them: two people chat while each kind of part is killed.
- * Half an hour where images have to be made first; skipped where there is no Docker to be had.
+ * Runs the Compose profiles while two users chat and each kind of component is killed. Takes half
+ * an hour if the images must be built. Skipped if Docker is unavailable.
  */
 @Tag("long")
 class ContainersIT {
 
-  /** What the script ends with then, and its last line says why. */
+  /** The script's exit status when Docker is unavailable. Its last line gives the reason. */
   private static final int SKIPPED = 77;
 
   @Test

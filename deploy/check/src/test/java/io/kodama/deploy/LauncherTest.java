@@ -22,9 +22,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The script {@code kodama} as a service starts it: in a checkout that was built, with next to no
- * environment. A script that prints how it was called stands for Java. {@code -Dbash=FILE} runs it
- * with another bash, such as the 3.2 of macOS.
+ * Tests the {@code kodama} script as a service starts it: in a built checkout, with a minimal
+ * environment. Java is replaced by a script that prints its arguments. {@code -Dbash=FILE} selects
+ * another bash, such as macOS's 3.2.
  */
 class LauncherTest {
 
@@ -196,7 +196,7 @@ class LauncherTest {
         file(name, script, BUILT), PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
-  /** Root may write everywhere. */
+  /** Returns a command prefix that drops root, which could write everywhere. */
   private static List<String> nobody() {
     return "root".equals(System.getProperty("user.name"))
         ? List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups")

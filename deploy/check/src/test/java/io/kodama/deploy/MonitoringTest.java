@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Alarms and dashboards, as Prometheus reads them. Needs its {@code promtool}. */
+/** Validates the Prometheus alerts and the dashboards. Requires {@code promtool}. */
 class MonitoringTest {
 
   private static final Path PROMETHEUS = Source.DEPLOY.resolve("prometheus");

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whoever is behind Nginx keeps their address and the server its name. Nginx hands {@code
- * proxy_set_header} down to a block only if that has none of its own, so a single one there takes
- * all others away, without a word.
+ * Verifies that Nginx forwards the client address and host name. A block inherits {@code
+ * proxy_set_header} directives only if it has none itself, so adding one silently drops all
+ * inherited headers.
  */
 class NginxTest {
 
@@ -81,7 +81,7 @@ class NginxTest {
     return Integer.parseInt(found.group(1));
   }
 
-  /** The blocks whose own headers take some away, and which. */
+  /** Returns the blocks that drop inherited headers, with the names of those headers. */
   private static List<String> lost(String file) {
     Deque<Block> open = new ArrayDeque<>(List.of(new Block("", Set.of())));
     List<String> found = new ArrayList<>();
@@ -117,7 +117,7 @@ class NginxTest {
     return found;
   }
 
-  /** Headers must stand before the blocks that inherit them, as people read it too. */
+  /** Assumes that headers are declared before the blocks that inherit them. */
   private record Block(String name, Set<String> inherited, Set<String> own) {
 
     Block(String name, Set<String> inherited) {

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests {@code scripts/programs} on a simulated system: a temporary folder with stubs for apt and
- * the programs. {@code -Dbash=FILE} runs it with another bash, such as the 3.2 of macOS.
+ * Tests {@code scripts/programs} on a simulated system: a temporary directory with stubs for apt
+ * and the programs. {@code -Dbash=FILE} selects another bash, such as macOS's 3.2.
  */
 class ProgramsScriptTest {
 

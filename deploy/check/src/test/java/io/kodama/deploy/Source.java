@@ -8,7 +8,7 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/** The files of the repository. */
+/** Reads files from the repository. */
 final class Source {
 
   static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();

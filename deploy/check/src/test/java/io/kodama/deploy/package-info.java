@@ -1,4 +1,6 @@
-/** Holds the files in {@code deploy/} to what will read them, and to each other. */
+/**
+ * Validates the files in {@code deploy/} against the tools that read them and against each other.
+ */
 @NullMarked
 package io.kodama.deploy;
 

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The backups of a PostgreSQL, or of several of which one is the primary, made and restored by
- * {@code deploy/postgres/backup} as in production. The process is the one that streams the log.
+ * Backs up and restores a PostgreSQL server or group with {@code deploy/postgres/backup}, as in
+ * production. The managed process streams the WAL.
  */
 public final class Backup extends Part {
 
@@ -21,7 +21,7 @@ public final class Backup extends Part {
   private final List<PostgresServer> servers;
 
   /**
-   * @param folder for the backups, and what the stream says
+   * @param folder the directory for the backups and the stream's log
    */
   public Backup(Path folder, List<PostgresServer> servers) {
     super("backup", "backup", folder);
@@ -35,7 +35,7 @@ public final class Backup extends Part {
 
   private List<String> script(String command, String... more) throws IOException {
     Path script = folder().resolve("backup");
-    if (!Files.exists(script)) { // a shell still reads the one that it runs
+    if (!Files.exists(script)) { // do not overwrite it: a running shell still reads the script
       Files.createDirectories(folder());
       Programs.resource("postgres/backup", folder());
     }
@@ -66,7 +66,7 @@ public final class Backup extends Part {
         "read-write");
   }
 
-  /** Whether some of the log has come. */
+  /** Returns whether any WAL has been received. */
   @Override
   public boolean ready() {
     if (!Files.isDirectory(kept().resolve("wal"))) {
@@ -79,7 +79,7 @@ public final class Backup extends Part {
     }
   }
 
-  /** Whether the stream has on disk all that this server has written. */
+  /** Returns whether the stream has flushed all WAL that this server has written. */
   public boolean hasAllOf(PostgresServer primary) {
     String streamed =
         """
@@ -89,25 +89,25 @@ public final class Backup extends Part {
   }
 
   /**
-   * Takes a full copy and verifies it.
+   * Takes and verifies a base backup.
    *
-   * @return what the script says of it
+   * @return the script's output
    */
   public String take() {
     return run("take");
   }
 
   /**
-   * Copies what is new of the files that people send.
+   * Copies new uploaded files to the backup.
    *
-   * @param folder where the servers keep them
-   * @return what the script says of it
+   * @param folder the servers' file directory
+   * @return the script's output
    */
   public String copyFiles(Path folder) {
     return run("files", folder.toString());
   }
 
-  /** Brings all files that were copied to where the servers keep them. */
+  /** Restores all backed-up files to the servers' file directory. */
   public void restoreFiles(Path folder) {
     try {
       Files.createDirectories(folder);
@@ -117,15 +117,15 @@ public final class Backup extends Part {
     Programs.output(COPY, Map.of(), "cp", "-a", kept().resolve("files") + "/.", folder.toString());
   }
 
-  /** Makes a data folder as the database was when the files were copied last. */
+  /** Restores a data directory to the time of the last file backup. */
   String restore(Path data) {
     return run("restore", data.toString());
   }
 
   /**
-   * Makes a data folder as the database was at a moment.
+   * Restores a data directory to a point in time.
    *
-   * @return what the script says of it
+   * @return the script's output
    */
   String restore(Path data, String moment) {
     return run("restore", data.toString(), moment);

@@ -12,18 +12,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * One node of a Cassandra cluster out of its jars, which {@code deploy/cassandra} fetches. It
- * listens on the loopback address only, and needs a Java of its own, as it runs on none that is
- * newer than 17.
+ * A Cassandra node run from the jars that {@code deploy/cassandra} downloads. It listens on
+ * loopback only and needs a separate JDK, because Cassandra does not support Java newer than 17.
  */
 public final class CassandraNode extends Part {
 
-  /** Names the folder with the jars. */
+  /** The system property that holds the directory of the jars. */
   public static final String LIBRARIES = "kodama.cassandra.lib";
 
   /**
-   * @param cql where clients connect
-   * @param storage where nodes talk to each other
+   * @param cql the client port
+   * @param storage the internode port
    */
   public record Ports(int cql, int storage) {}
 
@@ -35,8 +34,8 @@ public final class CassandraNode extends Part {
   private String address = "127.0.0.1";
 
   /**
-   * @param cluster the ports of all nodes, each of which has as much as the others
-   * @param index which of them this is, from 0
+   * @param cluster the ports of all nodes, which own equal token ranges
+   * @param index this node's zero-based index
    */
   public CassandraNode(String name, Path folder, List<Ports> cluster, int index) {
     super(name, "cassandra", folder);
@@ -44,7 +43,10 @@ public final class CassandraNode extends Part {
     this.index = index;
   }
 
-  /** The nodes of a cluster on free ports, each in a folder of its own; not started. */
+  /**
+   * Returns the nodes of a cluster on free ports, each in a separate directory. Does not start
+   * them.
+   */
   public static List<CassandraNode> temporary(Path folder, int nodes) {
     return of(folder, freePorts(nodes));
   }
@@ -65,17 +67,17 @@ public final class CassandraNode extends Part {
         .toList();
   }
 
-  /** Has it told more, in the words of {@code cassandra.yaml}, when it starts next. */
+  /** Sets additional {@code cassandra.yaml} settings for the next start. */
   public void configure(String yaml) {
     more = yaml;
   }
 
-  /** Flags for its Java besides the usual ones, when it starts next. */
+  /** Sets additional JVM flags for the next start. */
   public void runWith(String... flags) {
     this.flags = List.of(flags);
   }
 
-  /** Before its first start; all are in the same one otherwise. */
+  /** Sets the data center. Call before the first start. By default, all nodes share one. */
   public void placeIn(String name) {
     datacenter = name;
   }
@@ -114,7 +116,7 @@ public final class CassandraNode extends Part {
         "-XX:+PerfDisableSharedMem",
         "-Dcassandra.config=" + yaml.toUri(),
         "-Dcassandra-rackdc.properties=" + place.toUri(),
-        "-Djava.io.tmpdir=" + folder(), // a node that is killed leaves libraries there
+        "-Djava.io.tmpdir=" + folder(), // a killed node leaves native libraries there
         "-Dcassandra.storagedir=" + folder(),
         "-Dlogback.configurationFile=" + logging,
         "-Dcassandra.ring_delay_ms=2000",
@@ -143,7 +145,7 @@ public final class CassandraNode extends Part {
         .formatted(seeds, address, own.storage(), address, own.cql(), token());
   }
 
-  /** Where its share of the ring ends, which is as long as everybody's. */
+  /** Returns this node's token, which divides the ring evenly. */
   private long token() {
     return Long.MIN_VALUE + 1 + index * (Long.MAX_VALUE / cluster.size() * 2);
   }
@@ -173,7 +175,7 @@ public final class CassandraNode extends Part {
     return Duration.ofMinutes(3);
   }
 
-  /** It says what it speaks: opcode 6 to opcode 5 of the binary protocol, version 4. */
+  /** Sends OPTIONS (opcode 5) in native protocol v4 and expects SUPPORTED (opcode 6). */
   @Override
   public boolean ready() {
     byte[] options = {4, 0, 0, 0, 5, 0, 0, 0, 0};

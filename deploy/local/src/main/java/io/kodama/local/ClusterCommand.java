@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** Starts, shows, hurts and stops a cluster on this machine. */
+/** Starts, inspects, scales and stops a local cluster, and injects faults. */
 @Command(
     name = "cluster",
     description =
@@ -155,7 +155,7 @@ final class ClusterCommand {
       throw new LocalFailure(
           "a cluster of another shape runs here; stop it first: ./kodama cluster down");
     }
-    // These remember each other's ports.
+    // Delete the state of the services that store each other's ports.
     Programs.deleteAll(data.toAbsolutePath().resolve("epmd"));
     for (int i = 1; i <= 3; i++) {
       for (String kind : List.of("rabbit-", "redis-", "sentinel-")) {

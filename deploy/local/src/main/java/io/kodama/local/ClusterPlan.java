@@ -13,13 +13,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What a cluster consists of and on which ports: decided once, when it is first brought up, and
- * kept in its folder, so that every later call means the same cluster.
+ * The components and ports of a cluster. The plan is created on the first start and stored in the
+ * cluster directory, so that later commands find the same cluster.
  *
- * @param s3 where files lie
- * @param settings further settings of the servers, by key
- * @param spares what stands ready when a service is lost; none in the usual cluster
- * @param cassandra where messages lie; none where PostgreSQL has them
+ * @param s3 the port of the file store
+ * @param settings additional server settings, by key
+ * @param spares the standby services; none by default
+ * @param cassandra the Cassandra nodes; empty if PostgreSQL stores the messages
  */
 record ClusterPlan(
     int apiPort,
@@ -36,13 +36,16 @@ record ClusterPlan(
     Spares spares,
     List<CassandraNode.Ports> cassandra) {
 
-  /** The two ports that people know, and the rest out of the way of everybody's standard ports. */
+  /**
+   * The default API port. The API and the web app use well-known ports; all others avoid standard
+   * ports.
+   */
   static final int DEFAULT_PORT_BASE = 8080;
 
-  /** Fixed for the life of a cluster. */
+  /** This setting cannot change after the cluster is created. */
   static final String PARTITIONS = "ingest.partitions";
 
-  /** Behind all others that are not RabbitMQ's. */
+  /** Offset of the S3 port, after all other service ports except RabbitMQ's. */
   private static final int S3_AFTER_POSTGRES = 8;
 
   private static final int DEFAULT_UI_PORT = 3000;
@@ -50,15 +53,15 @@ record ClusterPlan(
   private static final ObjectMapper JSON = new ObjectMapper();
 
   ClusterPlan {
-    // A plan of an earlier version has none of these.
+    // Plans written by earlier versions lack these fields.
     cassandra = Objects.requireNonNullElse(cassandra, List.of());
     spares = Objects.requireNonNullElse(spares, Spares.NONE);
     s3 = s3 == 0 ? postgres + S3_AFTER_POSTGRES : s3;
   }
 
   /**
-   * The ports of what a highly available cluster has besides: another Redis, Sentinels that agree
-   * on which of the two is used, and standbys of PostgreSQL.
+   * The additional ports of a highly available cluster: a Redis replica, Sentinels and PostgreSQL
+   * standbys.
    */
   record Spares(List<Integer> redis, List<Integer> sentinels, List<Integer> postgres) {
     static final Spares NONE = new Spares(List.of(), List.of(), List.of());
@@ -69,9 +72,10 @@ record ClusterPlan(
   }
 
   /**
-   * Ports from a base: API and WebSocket at it, UI after it, and from ten on gateways, workers, API
-   * servers, Redis, PostgreSQL, epmd, their spares, the store of files, RabbitMQ and Cassandra, ten
-   * apart. From the default base: 8080, 3000 and 18090 upward.
+   * Assigns ports from a base. The API and WebSocket use the base, and the web app the next port.
+   * From base + 10 follow the gateways, workers, API servers, Redis, PostgreSQL, epmd, their
+   * standbys, the file store, RabbitMQ and Cassandra. The default base gives 8080, 3000, and 18090
+   * upward.
    */
   static ClusterPlan fromBase(int base, Sizes sizes, Map<String, String> settings) {
     boolean standard = base == DEFAULT_PORT_BASE;
@@ -99,8 +103,8 @@ record ClusterPlan(
   }
 
   /**
-   * Settings of a new cluster: a partition for each worker, if they do not say how many. On one
-   * machine more of them share no more load, and cut it into smaller pieces.
+   * Returns the settings of a new cluster, with one partition per worker by default. On one
+   * machine, more partitions do not spread the load and only make batches smaller.
    */
   static Map<String, String> settingsOfNew(Map<String, String> settings, Sizes sizes) {
     Map<String, String> all = new TreeMap<>(settings);
@@ -108,7 +112,7 @@ record ClusterPlan(
     return all;
   }
 
-  /** Other settings for this cluster, but for what cannot be changed any more. */
+  /** Returns new settings for this cluster, carrying over those that cannot change. */
   Map<String, String> replaced(Map<String, String> others) {
     Map<String, String> all = new TreeMap<>(others);
     if (settings.containsKey(PARTITIONS)) {
@@ -117,7 +121,7 @@ record ClusterPlan(
     return all;
   }
 
-  /** Whatever ports are free now. */
+  /** Returns a plan on currently free ports. */
   static ClusterPlan onFreePorts(Sizes sizes, Map<String, String> settings) {
     return new ClusterPlan(
         Programs.freePort(),
@@ -135,7 +139,7 @@ record ClusterPlan(
         CassandraNode.freePorts(sizes.cassandraNodes()));
   }
 
-  /** The same with other numbers of servers; those that stay keep their ports. */
+  /** Returns a plan with different server counts. Remaining servers keep their ports. */
   ClusterPlan scaled(int gatewayCount, int workerCount, int apiCount) {
     Sizes checked = sizes().withServers(gatewayCount, workerCount, apiCount);
     return new ClusterPlan(
@@ -165,7 +169,7 @@ record ClusterPlan(
         .toList();
   }
 
-  /** The plan of a folder's cluster, if it was ever brought up. */
+  /** Reads the plan from a cluster directory, or returns empty if the cluster was never started. */
   static Optional<ClusterPlan> read(Path folder) {
     Path file = folder.resolve("plan.json");
     if (!Files.exists(file)) {
@@ -198,17 +202,17 @@ record ClusterPlan(
         cassandra.size());
   }
 
-  /** Of the one that is used at first, then its replica. */
+  /** Returns the port of the initial primary, then of its replica. */
   List<Integer> redisPorts() {
     return Stream.concat(Stream.of(redis), spares.redis().stream()).toList();
   }
 
-  /** Of the first primary, then its standbys. */
+  /** Returns the port of the initial primary, then of its standbys. */
   List<Integer> postgresPorts() {
     return Stream.concat(Stream.of(postgres), spares.postgres().stream()).toList();
   }
 
-  /** The ports that must be free before the cluster starts. */
+  /** Returns the ports that must be free before the cluster starts. */
   Stream<Integer> allPorts() {
     return Stream.of(
             Stream.of(apiPort, uiPort, redis, postgres, epmd, s3),
@@ -230,10 +234,10 @@ record ClusterPlan(
   }
 
   /**
-   * How many of each.
+   * The number of each component.
    *
    * @param rabbitNodes 1 or 3
-   * @param ha whether Redis and PostgreSQL have spares
+   * @param ha whether Redis and PostgreSQL have standbys
    * @param cassandraNodes 0, 1 or 3
    */
   record Sizes(

@@ -3,10 +3,7 @@ package io.kodama.local;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * The name service that Erlang nodes find each other by; one of our own, so that no other is
- * disturbed.
- */
+/** A private Erlang port mapper daemon, so that a system-wide one is not affected. */
 public final class Epmd extends Part {
 
   private final int port;

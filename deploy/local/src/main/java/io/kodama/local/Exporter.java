@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Prometheus, or a program that tells it of something that does not speak for itself. */
+/** A Prometheus server or exporter process. */
 final class Exporter extends Part {
 
   private final int port;

@@ -3,17 +3,20 @@ package io.kodama.local;
 import picocli.CommandLine;
 
 /**
- * Lets {@code ./kodama} have a command line looked at before it installs what that needs: a
- * question for help, or a word that was mistyped, is no reason to change a machine.
+ * Lets {@code ./kodama} validate a command line before installing its dependencies, so that a help
+ * request or a typo does not change the machine.
  */
 public final class FirstLook {
 
-  /** Exit status where only help was asked for. */
+  /** The exit status if only help was requested. */
   private static final int HELP = 10;
 
   private FirstLook() {}
 
-  /** Does nothing unless {@code kodama.first-look} is set; then the command line runs nothing. */
+  /**
+   * If {@code kodama.first-look} is set, makes the command line parse its arguments without running
+   * anything.
+   */
   public static void applyTo(CommandLine line) {
     if (Boolean.getBoolean("kodama.first-look")) {
       line.setExecutionStrategy(parsed -> CommandLine.printHelpIfRequested(parsed) ? HELP : 0);

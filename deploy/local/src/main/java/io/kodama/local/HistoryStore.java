@@ -1,6 +1,6 @@
 package io.kodama.local;
 
-/** What keeps the messages of a cluster. */
+/** The database that stores a cluster's messages. */
 public enum HistoryStore {
   POSTGRES(0),
   CASSANDRA(1);
@@ -11,7 +11,7 @@ public enum HistoryStore {
     this.cassandraNodes = cassandraNodes;
   }
 
-  /** How many it has where nobody says. */
+  /** Returns the default number of Cassandra nodes. */
   public int cassandraNodes() {
     return cassandraNodes;
   }

@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * One process of the server, with one role or all. Flags for its JVM in the variable {@code
- * KODAMA_JAVA_OPTS}, separated by spaces, go behind its own, as with {@code ./kodama run}.
+ * A server process with one role or all roles. Space-separated JVM flags from {@code
+ * KODAMA_JAVA_OPTS} are appended to the defaults, as with {@code ./kodama run}.
  */
 public final class KodamaProcess extends Part {
 
   private static final List<String> JVM_FLAGS =
       List.of(
           "-XX:+UseCompactObjectHeaders",
-          "-XX:+UseSerialGC", // whose threads do not compete with everybody else's for a few cores
-          "-XX:MetaspaceSize=128m", // more classes are no reason to collect the whole heap
+          "-XX:+UseSerialGC", // no GC threads that compete with other processes for a few cores
+          "-XX:MetaspaceSize=128m", // avoids full collections while classes load
           "-XX:+ExitOnOutOfMemoryError",
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");
@@ -31,8 +31,8 @@ public final class KodamaProcess extends Part {
   private final Map<String, String> environment;
 
   /**
-   * @param kind the role: gateway, api, worker, or embedded for all
-   * @param arguments of {@code run}, besides host and port
+   * @param kind the role: gateway, api, worker, or embedded for all roles
+   * @param arguments the arguments of {@code run}, except host and port
    */
   public KodamaProcess(
       String name,
@@ -45,7 +45,7 @@ public final class KodamaProcess extends Part {
     this(name, kind, folder, program, port, maxHeap, arguments, Map.of());
   }
 
-  /** The same with variables besides the caller's. */
+  /** Creates a process with additional environment variables. */
   KodamaProcess(
       String name,
       String kind,
@@ -63,7 +63,7 @@ public final class KodamaProcess extends Part {
     this.environment = Map.copyOf(environment);
   }
 
-  /** A whole chat in one process, on a free port, with its data in its folder. */
+  /** Returns a single-process server on a free port, with its data in the given directory. */
   public static KodamaProcess embedded(
       Path folder, ServerProgram program, Map<String, String> settings) {
     String data = "--data.dir=" + folder.toAbsolutePath().resolve("data");
@@ -82,8 +82,8 @@ public final class KodamaProcess extends Part {
   }
 
   /**
-   * One process with everything inside gets more room for what is new: with less, what a message
-   * needs for a moment is taken for something that stays, and the heap grows by it.
+   * Returns the heap flags. An embedded server gets a larger young generation, because short-lived
+   * message data would otherwise be promoted and grow the heap.
    */
   private static List<String> heap(String kind, String max) {
     return kind.equals("embedded")
@@ -91,7 +91,10 @@ public final class KodamaProcess extends Part {
         : List.of("-Xmx" + max, "-Xms64m");
   }
 
-  /** Of a setting, which may be a secret and then must not stand on a command line. */
+  /**
+   * Returns the environment variable of a setting. Settings may be secrets, which must not appear
+   * on a command line.
+   */
   private static String variable(String key) {
     return "KODAMA_" + key.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
   }
@@ -100,7 +103,7 @@ public final class KodamaProcess extends Part {
     return port;
   }
 
-  /** Runs another command of the server to its end. */
+  /** Runs another server command to completion. */
   static void run(ServerProgram program, Duration patience, String... arguments) {
     List<String> command = java(program, List.of());
     command.addAll(List.of(arguments));

@@ -16,12 +16,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole cluster in one folder. What runs is found again through the folder, by whichever process
- * asks. {@link #close} stops everything.
+ * A complete cluster in one directory. Any process can find the running components through that
+ * directory. {@link #close} stops them all.
  */
 public final class LocalCluster implements AutoCloseable {
 
-  /** Notifications are little work: they need no process of their own on one machine. */
+  /** Push notifications are cheap enough to share the API process on one machine. */
   private static final String API_ROLES = "api,push";
 
   private final Path folder;
@@ -88,13 +88,13 @@ public final class LocalCluster implements AutoCloseable {
     watchers.addAll(prometheus.parts(postgres().uri(), plan.redis()));
   }
 
-  /** A cluster for a test, on free ports; not brought up. */
+  /** Returns a test cluster on free ports. Does not start it. */
   public static LocalCluster temporary(
       Path folder, ServerProgram program, int rabbitNodes, Map<String, String> settings) {
     return temporary(folder, program, rabbitNodes, 2, settings);
   }
 
-  /** The same with another number of gateways. */
+  /** Returns a test cluster with the given number of gateways. */
   public static LocalCluster temporary(
       Path folder,
       ServerProgram program,
@@ -105,9 +105,9 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * The same with something between its servers and services.
+   * Returns a test cluster with custom wiring, such as proxies, between its servers and services.
    *
-   * @param cassandraNodes 1 or 3; 0 where PostgreSQL keeps all messages
+   * @param cassandraNodes 1 or 3; 0 to store all messages in PostgreSQL
    */
   public static LocalCluster temporary(
       Path folder,
@@ -123,8 +123,8 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * One that bears the loss of any service: three brokers, two Redis, three PostgreSQL; with two
-   * gateways, one worker and one API server.
+   * Returns a cluster that survives the loss of any service node: three brokers, two Redis and
+   * three PostgreSQL servers, with two gateways, one worker and one API server.
    */
   public static LocalCluster highlyAvailable(
       Path folder, ServerProgram program, Map<String, String> settings) {
@@ -171,8 +171,9 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Files lie where all find them: in the store, and in a folder those of a cluster that had none
-   * yet. In the file of settings an older server would not know the keys.
+   * Configures shared file storage: S3, plus the directory of a cluster that predates it. Uses
+   * environment variables, because older servers would not recognize these keys in the
+   * configuration file.
    */
   private Map<String, String> environment(String name) {
     Map<String, String> environment = new HashMap<>(wiring.environment(name));
@@ -196,12 +197,12 @@ public final class LocalCluster implements AutoCloseable {
     return !S3Server.isIncluded() || "folder".equals(plan.settings().get("files.place"));
   }
 
-  /** Where the files lie that people send: the servers' folder, or that of the store. */
+  /** Returns the directory of uploaded files: the servers' directory or the S3 bucket. */
   public Path filesFolder() {
     return inFolder() ? sharedFiles() : s3.bucket();
   }
 
-  /** All files that people sent are gone; no server may run. */
+  /** Deletes all uploaded files. No server may be running. */
   public void loseFiles() {
     Programs.deleteAll(filesFolder());
   }
@@ -214,12 +215,12 @@ public final class LocalCluster implements AutoCloseable {
         plan.cassandra().stream().map(CassandraNode.Ports::cql).toList());
   }
 
-  /** Brings up whatever does not run, and waits until all answers. */
+  /** Starts all stopped components and waits until they are ready. */
   public void up() {
     up(line -> {});
   }
 
-  /** The same, saying what it does. */
+  /** Starts all stopped components, reporting progress. */
   public void up(Consumer<String> progress) {
     writeConfig();
     monitoring.ifPresent(prometheus -> prometheus.configure(plan));
@@ -245,7 +246,7 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  /** The schema's owner brings it up to date, while RabbitMQ, the slowest of all, still starts. */
+  /** Migrates the schema as its owner while RabbitMQ, the slowest service, is still starting. */
   private void migrate() {
     if (servers.stream().allMatch(Part::isRunning)) {
       return;
@@ -261,7 +262,7 @@ public final class LocalCluster implements AutoCloseable {
         "--db.user=" + database.user());
   }
 
-  /** Brings the messages that lie in PostgreSQL to Cassandra, while the servers run. */
+  /** Migrates the messages from PostgreSQL to Cassandra while the servers run. */
   public void moveHistoryToCassandra() {
     KodamaProcess.run(
         program,
@@ -272,7 +273,7 @@ public final class LocalCluster implements AutoCloseable {
         "--config=" + folder.resolve("kodama.yaml"));
   }
 
-  /** Stops everything, clients' side first. Data stay. */
+  /** Stops all components, starting with the client-facing ones. Keeps the data. */
   public void down() {
     down(line -> {});
   }
@@ -318,10 +319,10 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Has other numbers of servers from now on, while people chat. New ones are started before Nginx
-   * knows of them; Nginx forgets those that go before they send their clients elsewhere and end.
+   * Changes the server counts without downtime. New servers start before they are added to Nginx,
+   * and old ones are removed from Nginx before they drain and stop.
    *
-   * @return the cluster as it is then
+   * @return the scaled cluster
    */
   public LocalCluster scale(int gateways, int workers, int apis, Consumer<String> progress) {
     ClusterPlan next = plan.scaled(gateways, workers, apis);
@@ -343,7 +344,7 @@ public final class LocalCluster implements AutoCloseable {
     return scaled;
   }
 
-  /** Every part that a person may name. */
+  /** Returns all components that can be addressed by name. */
   public List<Part> parts() {
     List<Part> parts = new ArrayList<>(services);
     parts.addAll(servers);
@@ -365,7 +366,7 @@ public final class LocalCluster implements AutoCloseable {
                         + parts().stream().map(Part::name).collect(Collectors.joining(", "))));
   }
 
-  /** API and WebSocket, through Nginx. */
+  /** Returns the URL of the API and WebSocket, through Nginx. */
   public String apiUrl() {
     return "http://localhost:" + plan.apiPort();
   }
@@ -374,12 +375,12 @@ public final class LocalCluster implements AutoCloseable {
     return nginx.uiUrl();
   }
 
-  /** Each gateway by itself. */
+  /** Returns the direct URL of each gateway. */
   public List<String> gatewayUrls() {
     return urls(plan.gateways());
   }
 
-  /** Each API server by itself. */
+  /** Returns the direct URL of each API server. */
   public List<String> apiUrls() {
     return urls(plan.apis());
   }
@@ -388,12 +389,12 @@ public final class LocalCluster implements AutoCloseable {
     return ports.stream().map(port -> "http://127.0.0.1:" + port).toList();
   }
 
-  /** The database, for tests that look behind the server; the primary where there are several. */
+  /** Returns the primary database, for tests that inspect it directly. */
   public PostgresServer postgres() {
     return postgresGroup == null ? (PostgresServer) part("postgres") : postgresGroup.primary();
   }
 
-  /** The PostgreSQLs of a highly available cluster. */
+  /** Returns the PostgreSQL servers of a highly available cluster. */
   public PostgresGroup postgresGroup() {
     if (postgresGroup == null) {
       throw new LocalFailure("there is one PostgreSQL only; start the cluster with --ha");
@@ -401,12 +402,15 @@ public final class LocalCluster implements AutoCloseable {
     return postgresGroup;
   }
 
-  /** Backups of the PostgreSQLs, in the cluster's folder; whoever starts their stream stops it. */
+  /**
+   * Returns the PostgreSQL backup in the cluster directory. A caller that starts its stream must
+   * also stop it.
+   */
   public Backup backup() {
     return new Backup(folder.resolve("backup"), postgresGroup().members());
   }
 
-  /** The Redis in use. */
+  /** Returns the current primary Redis. */
   public RedisServer redis() {
     return redisGroup == null ? (RedisServer) part("redis") : redisGroup.inUse();
   }
@@ -415,7 +419,7 @@ public final class LocalCluster implements AutoCloseable {
     return (RabbitNode) part("rabbit-1");
   }
 
-  /** All nodes of the broker. */
+  /** Returns all RabbitMQ nodes. */
   public List<RabbitNode> rabbits() {
     return services.stream()
         .filter(RabbitNode.class::isInstance)
@@ -423,7 +427,7 @@ public final class LocalCluster implements AutoCloseable {
         .toList();
   }
 
-  /** The node that leads most queues; all must answer. */
+  /** Returns the node that leads the most queues. All nodes must be reachable. */
   public RabbitNode leadingRabbit() {
     String leaders = rabbit().control("--quiet", "list_queues", "leader");
     return rabbits().stream()
@@ -471,13 +475,14 @@ public final class LocalCluster implements AutoCloseable {
               .map(node -> "127.0.0.1:" + node.cql())
               .collect(Collectors.joining(",")));
     }
-    // For servers that are led elsewhere too: addresses on their command lines name no user.
+    // Set separately from the URLs, because rerouted servers get addresses without credentials on
+    // their command line.
     values.put("redis.user", "kodama");
     values.put("redis.password", RedisServer.PASSWORD);
     values.put("rabbit.user", "kodama");
     values.put("rabbit.password", "kodama");
     values.putAll(plan.settings());
-    // A flat key is as good as a nested one, and YAML takes JSON's quoting.
+    // Flat keys are equivalent to nested ones, and YAML accepts JSON string escaping.
     String yaml =
         values.entrySet().stream()
             .map(

@@ -2,7 +2,10 @@ package io.kodama.local;
 
 import org.jspecify.annotations.Nullable;
 
-/** Something that a person can mend; the message is one sentence that says what and how. */
+/**
+ * An error that the user can fix. The message is one sentence that states the problem and the
+ * remedy.
+ */
 public final class LocalFailure extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -4,8 +4,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /**
- * {@code cluster …} of the command line. Exits with 0 on success, 1 with one sentence of what is
- * wrong, 2 on usage.
+ * Entry point of {@code ./kodama cluster}. Exits with 0 on success, 1 with an error message on
+ * failure, and 2 on a usage error.
  */
 @Command(name = "kodama", subcommands = ClusterCommand.class, mixinStandardHelpOptions = true)
 public final class Main {

@@ -13,9 +13,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Prometheus beside a cluster, with the configuration and the alarms of {@code deploy/prometheus},
- * and what tells it of PostgreSQL, Redis and this machine. A cluster has it from the moment that
- * its ports were {@linkplain #plan planned} in the cluster's folder.
+ * Runs Prometheus for a cluster, with the configuration and alerts of {@code deploy/prometheus} and
+ * exporters for PostgreSQL, Redis and the host. Monitoring is enabled once its ports are
+ * {@linkplain #plan allocated} in the cluster directory.
  */
 public final class Monitoring {
 
@@ -32,7 +32,7 @@ public final class Monitoring {
     this.ports = ports;
   }
 
-  /** Decides where everything will listen, unless that was decided before. */
+  /** Allocates and stores the monitoring ports, unless they already exist. */
   public static void plan(Path clusterFolder) {
     Path folder = clusterFolder.resolve("monitoring");
     if (Files.exists(folder.resolve(PORTS))) {
@@ -51,7 +51,7 @@ public final class Monitoring {
     }
   }
 
-  /** That of a cluster, if it has any. */
+  /** Loads a cluster's monitoring, or returns empty if it is not enabled. */
   static Optional<Monitoring> of(Path clusterFolder) {
     Path folder = clusterFolder.resolve("monitoring");
     if (!Files.exists(folder.resolve(PORTS))) {
@@ -66,15 +66,15 @@ public final class Monitoring {
     }
   }
 
-  /** Where a node of the broker answers Prometheus. */
+  /** Returns the Prometheus port of a RabbitMQ node. */
   int ofRabbit(int index) {
     return ports.get(NAMES.size() + index);
   }
 
   /**
-   * Its processes, Prometheus last.
+   * Returns the monitoring processes, with Prometheus last.
    *
-   * @param postgresUri of a user who may ask the database how it is
+   * @param postgresUri the URI of a user that may read the database statistics
    */
   List<Part> parts(String postgresUri, int redisPort) {
     Map<String, String> redis =
@@ -106,7 +106,7 @@ public final class Monitoring {
     return new Exporter(name, folder.resolve(name), port, program, all, environment);
   }
 
-  /** Writes what Prometheus reads; it notices a change by itself. */
+  /** Writes the Prometheus configuration. Prometheus reloads changed targets automatically. */
   void configure(ClusterPlan plan) {
     Map<String, List<Integer>> targets = new LinkedHashMap<>();
     targets.put("gateway", plan.gateways());

@@ -12,7 +12,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
- * The load balancer: WebSockets to the gateways, everything else to the API servers, on two ports.
+ * The load balancer. On both of its ports, it routes WebSockets to the gateways and everything else
+ * to the API servers.
  */
 public final class NginxServer extends Part {
 
@@ -70,19 +71,19 @@ public final class NginxServer extends Part {
         ports.stream()
             .map(port -> "  server 127.0.0.1:%d %s;%n".formatted(port, failures))
             .collect(Collectors.joining());
-    // The zone has its workers count connections together.
+    // The shared memory zone makes the workers count connections together.
     return "upstream %1$s {%n  zone %1$s 256k;%n  %2$s%n%3$s}%n".formatted(name, how, servers);
   }
 
-  /** At once: its connections are the gateways' to move. */
+  /** Fast shutdown: draining connections is the gateways' job. */
   @Override
   String stopSignal() {
     return "TERM";
   }
 
   /**
-   * Has it read its configuration again, and waits until new workers take what comes. Old ones end
-   * with their sockets.
+   * Reloads the configuration and waits for new workers to start. Old workers exit when their
+   * connections close.
    */
   public void reload() {
     ProcessHandle parent = pid().flatMap(ProcessHandle::of).orElse(null);

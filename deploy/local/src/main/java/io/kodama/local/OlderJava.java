@@ -5,15 +5,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Finds a Java for programs that do not run on ours. */
+/** Finds an older JDK for programs that do not run on the current one. */
 final class OlderJava {
 
-  /** Names its folder, where it is not among the system's. */
+  /** The environment variable that holds its directory, if it is not in a standard location. */
   private static final String VARIABLE = "JAVA17_HOME";
 
   private OlderJava() {}
 
-  /** The program {@code java} of that version. */
+  /** Returns the {@code java} executable of the given version. */
   static Path find(int version) {
     return Programs.variable(VARIABLE)
         .map(home -> Stream.of(Path.of(home).toAbsolutePath()))

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process of a cluster, in a session of its own, which outlives the JVM that started it until
- * somebody stops it. It can be found again through its folder.
+ * One process of a cluster. It runs in a separate session and outlives the JVM that started it
+ * until it is stopped. Its directory identifies it to later callers.
  */
 public abstract class Part implements AutoCloseable {
 
@@ -44,15 +44,15 @@ public abstract class Part implements AutoCloseable {
     this.processFile = new ProcessFile(this.folder.resolve("process"));
   }
 
-  /** What starts it; called with the folder in place. */
+  /** Returns the command line. Called after the directory has been created. */
   abstract List<String> command() throws IOException;
 
-  /** Variables that the command needs besides, or instead of, those of the caller. */
+  /** Returns environment variables that extend or override the inherited ones. */
   Map<String, String> environment() {
     return Map.of();
   }
 
-  /** The signal that asks for an orderly end. */
+  /** Returns the signal for a graceful shutdown. */
   String stopSignal() {
     return "TERM";
   }
@@ -65,10 +65,10 @@ public abstract class Part implements AutoCloseable {
     return Duration.ofSeconds(60);
   }
 
-  /** Whether it answers as itself. Short. */
+  /** Returns whether the service responds correctly. Must return quickly. */
   public abstract boolean ready();
 
-  /** Where it answers, if it answers HTTP. */
+  /** Returns its URL, if it serves HTTP. */
   public Optional<String> url() {
     return Optional.empty();
   }
@@ -89,7 +89,7 @@ public abstract class Part implements AutoCloseable {
     return folder.resolve(name + ".log");
   }
 
-  /** The process, if it runs. */
+  /** Returns the process ID, if it is running. */
   public final Optional<Long> pid() {
     return processFile.find().map(ProcessHandle::pid);
   }
@@ -98,31 +98,30 @@ public abstract class Part implements AutoCloseable {
     return pid().isPresent();
   }
 
-  /** The status with which it ended; empty while it runs, and when another object started it. */
+  /**
+   * Returns the exit status, or empty if the process is running or was started by another object.
+   */
   public final OptionalInt exitStatus() {
     Process process = started;
     if (process == null || (process.isAlive() && isRunning())) {
       return OptionalInt.empty();
     }
-    // The JVM learns the status on another thread, shortly after the process has ended.
+    // The JVM collects the status on another thread, shortly after the process has exited.
     return OptionalInt.of(process.onExit().join().exitValue());
   }
 
-  /** Starts it unless it runs, and waits until it answers. */
+  /** Starts the process if needed and waits until it is ready. */
   public final void start() {
     launch();
     awaitReady();
   }
 
-  /**
-   * Lets nobody start it any more, so that what stops it now stops it for good. Waits for somebody
-   * who is starting it.
-   */
+  /** Prevents any further start, so that the next stop is final. Waits for a start in progress. */
   public final synchronized void retire() {
     isRetired = true;
   }
 
-  /** Starts it unless it runs, without waiting. */
+  /** Starts the process if needed, without waiting. */
   public final synchronized void launch() {
     if (isRetired) {
       throw new LocalFailure(name + " is not to run any more");
@@ -150,7 +149,7 @@ public abstract class Part implements AutoCloseable {
   }
 
   /**
-   * Waits until it answers; fails when it ends before, takes too long, or the thread is
+   * Waits until the process is ready. Fails if it exits, the timeout elapses or the thread is
    * interrupted.
    */
   public final void awaitReady() {
@@ -171,7 +170,7 @@ public abstract class Part implements AutoCloseable {
     }
   }
 
-  /** Asks it to end and waits; kills it when that takes too long. */
+  /** Stops the process gracefully, and kills it after a timeout. */
   public void stop() {
     if (isRunning()) {
       signalAll("CONT");
@@ -183,17 +182,18 @@ public abstract class Part implements AutoCloseable {
   }
 
   /**
-   * As a power cut for this process and all its children. Returns when none of them is left, so
-   * that their ports are free.
+   * Kills the process and all its children, simulating a power failure. Returns when all have
+   * exited and their ports are free.
    */
   public void kill() {
     Optional<Long> group = pid();
-    // Once stopped, they cannot start children that would escape.
+    // Suspend them first, so that they cannot start children that would escape.
     List<ProcessHandle> family =
         signalAll("STOP").stream().flatMap(pid -> ProcessHandle.of(pid).stream()).toList();
     signalAll("KILL");
     awaitEnd(Programs.COMMAND_TIMEOUT);
-    // PostgreSQL's children leave the group, and it cannot restart while one holds shared memory.
+    // PostgreSQL's children leave the process group, and it cannot restart while one holds shared
+    // memory.
     long deadline = System.nanoTime() + KILL_TIMEOUT.toNanos();
     while (family.stream().anyMatch(ProcessHandle::isAlive) && System.nanoTime() < deadline) {
       LockSupport.parkNanos(POLL.toNanos());
@@ -207,7 +207,7 @@ public abstract class Part implements AutoCloseable {
     }
   }
 
-  /** Stops it, and all its children, in their tracks until {@link #resume}. */
+  /** Suspends the process and all its children until {@link #resume}. */
   public final void pause() {
     signalAll("STOP");
   }
@@ -216,7 +216,7 @@ public abstract class Part implements AutoCloseable {
     signalAll("CONT");
   }
 
-  /** The last lines of its log. */
+  /** Returns the last lines of its log. */
   public final String tail(int lines) {
     try {
       List<String> all = Files.exists(log()) ? Files.readAllLines(log()) : List.of();
@@ -226,20 +226,19 @@ public abstract class Part implements AutoCloseable {
     }
   }
 
-  /** Stops it. */
   @Override
   public void close() {
     stop();
   }
 
-  /** Sends a signal to its whole process group. */
+  /** Sends a signal to its process group. */
   final void signal(String signal) {
     pid().ifPresent(pid -> Programs.signal(signal, List.of(-pid)));
   }
 
   /**
-   * The same to its children too that have groups of their own, as every process of a PostgreSQL
-   * does; to the parent first, so that it starts no others meanwhile.
+   * Sends a signal to the process and all descendants, including those in other process groups, as
+   * with PostgreSQL. The parent is signalled first, so that it starts no new children.
    *
    * @return the IDs of the signalled processes
    */
@@ -248,7 +247,7 @@ public abstract class Part implements AutoCloseable {
     for (List<Long> next = family(reached); !next.isEmpty(); next = family(reached)) {
       reached.addAll(next);
       if (signal.equals("KILL")) {
-        // Children of a dead parent would not be found again.
+        // The children of a dead parent could not be found again.
         signal("KILL");
       }
       Programs.signal(signal, next);
@@ -256,7 +255,7 @@ public abstract class Part implements AutoCloseable {
     return reached;
   }
 
-  /** It and its descendants, parents first, without those that were reached before. */
+  /** Returns the process and its descendants, parents first, excluding the given IDs. */
   private List<Long> family(Set<Long> without) {
     return processFile.find().stream()
         .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
@@ -285,12 +284,12 @@ public abstract class Part implements AutoCloseable {
     }
   }
 
-  /** A port of this machine that nobody listens on now. */
+  /** Returns a local port that is currently free. */
   public static int freePort() {
     return Programs.freePort();
   }
 
-  /** Whether something listens on a port of the loopback address. */
+  /** Returns whether a loopback port accepts connections. */
   static boolean accepts(int port) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 500);
@@ -300,7 +299,10 @@ public abstract class Part implements AutoCloseable {
     }
   }
 
-  /** What a port answers to a few bytes, or nothing. */
+  /**
+   * Sends a request to a loopback port and returns the start of the response, or an empty string on
+   * failure.
+   */
   static String exchange(int port, byte[] request, int atMost) {
     return exchange(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), request, atMost);
   }

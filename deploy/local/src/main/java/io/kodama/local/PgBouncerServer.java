@@ -16,7 +16,7 @@ public final class PgBouncerServer extends Part {
   private final String password;
   private String settings = "";
 
-  /** Forwards to all databases of a local PostgreSQL for one user; not started. */
+  /** Creates a pooler for one user and all databases of a local PostgreSQL. Does not start it. */
   public PgBouncerServer(Path folder, int postgresPort, String user, String password) {
     super("pgbouncer", "pgbouncer", folder);
     this.postgresPort = postgresPort;

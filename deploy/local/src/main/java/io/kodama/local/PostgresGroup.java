@@ -9,13 +9,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * PostgreSQLs of which one is the primary and the others follow it by streaming replication, able
- * to take its place. A commit is answered when one standby has it on disk too, so that whatever a
- * client was told survives the loss of the primary; that one standby is lost stops nothing.
+ * A PostgreSQL primary with streaming standbys that can be promoted. A commit is acknowledged once
+ * any one standby has flushed it, so acknowledged data survives the loss of the primary, and losing
+ * one standby does not block writes.
  *
- * <p>Which one is the primary stands in a file. A server that is not named there never starts as
- * one: a primary that was replaced comes back as a copy of its successor. That is the fence against
- * two primaries, each with a history of its own.
+ * <p>A file names the current primary, and no other server starts as one. A replaced primary
+ * restarts as a copy of its successor. This fencing prevents split brain.
  */
 public final class PostgresGroup implements AutoCloseable {
 
@@ -26,22 +25,22 @@ public final class PostgresGroup implements AutoCloseable {
   private final List<PostgresServer> members = new ArrayList<>();
 
   /**
-   * Members {@code postgres-1} and so on; the first is the primary until another is promoted.
+   * Creates the members {@code postgres-1} and so on. The first is the initial primary.
    *
-   * @param ports one for each
+   * @param ports one port per member
    */
   PostgresGroup(Path folder, List<Integer> ports) {
     this.file = folder.resolve("postgres-primary");
     ports.forEach(port -> addMember(folder, port));
   }
 
-  /** A primary and two standbys on free ports; not started. */
+  /** Returns a primary and two standbys on free ports. Does not start them. */
   public static PostgresGroup temporary(Path folder) {
     return new PostgresGroup(
         folder, List.of(Programs.freePort(), Programs.freePort(), Programs.freePort()));
   }
 
-  /** Starts all of them. */
+  /** Starts all members. */
   public void start() {
     members.forEach(Part::start);
   }
@@ -60,7 +59,7 @@ public final class PostgresGroup implements AutoCloseable {
     return List.copyOf(members);
   }
 
-  /** The one that takes writes, whether it runs or not. */
+  /** Returns the current primary, whether or not it is running. */
   public PostgresServer primary() {
     try {
       String name = Files.exists(file) ? Files.readString(file).strip() : members.getFirst().name();
@@ -78,8 +77,8 @@ public final class PostgresGroup implements AutoCloseable {
   }
 
   /**
-   * Has the standby that has received most take the primary's place. All standbys must answer: what
-   * was committed is on the primary and on one of them.
+   * Promotes the most up-to-date standby. All standbys must be reachable, because a commit may
+   * exist on only one of them.
    *
    * @return the new primary
    */
@@ -103,7 +102,7 @@ public final class PostgresGroup implements AutoCloseable {
     return promote(furthest);
   }
 
-  /** Has this standby take the primary's place, whatever the others have received. */
+  /** Promotes the given standby, even if others are more up to date. */
   public PostgresServer promote(PostgresServer next) {
     PostgresServer old = primary();
     if (next == old) {
@@ -120,32 +119,32 @@ public final class PostgresGroup implements AutoCloseable {
     return next;
   }
 
-  /** All data of all members are gone; none may run. */
+  /** Deletes the data of all members. None may be running. */
   public void loseData() {
     members.forEach(member -> Programs.deleteAll(member.data()));
   }
 
   /**
-   * Has the primary begin as the database was at a moment, and the others as its copies, when they
-   * are started. Needs a group without data.
+   * Restores the primary to a point in time. The others copy it when they start. The group must
+   * have no data.
    *
-   * @return what the backup script says of it
+   * @return the backup script's output
    */
   public String restore(Backup backup, String moment) {
     return backup.restore(primary().data(), moment);
   }
 
-  /** The same as late as the backup has files, too. */
+  /** Restores the primary to the time of the last file backup. */
   public String restore(Backup backup) {
     return backup.restore(primary().data());
   }
 
-  /** Leads to whichever member is the primary. */
+  /** Returns a JDBC URL that selects the current primary. */
   public String jdbcUrl() {
     return jdbcUrl("primary");
   }
 
-  /** Leads to any standby. */
+  /** Returns a JDBC URL that selects any standby. */
   public String standbyUrl() {
     return jdbcUrl("secondary") + "&loadBalanceHosts=true";
   }
@@ -160,16 +159,20 @@ public final class PostgresGroup implements AutoCloseable {
                 "/postgres?hostRecheckSeconds=1&targetServerType=" + kind));
   }
 
-  /** Settings of each member: the same for all, since each may come to be the primary. */
+  /**
+   * Returns a member's replication settings. All members get them, because any may become the
+   * primary.
+   */
   List<String> settings(PostgresServer member) {
     String hosts = members.stream().map(any -> "127.0.0.1").collect(Collectors.joining(","));
     String ports =
         members.stream().map(any -> String.valueOf(any.port())).collect(Collectors.joining(","));
-    // A standby looks for whoever takes writes, and so follows a new primary without being told.
+    // A standby connects to whichever host accepts writes, so it follows a new primary
+    // automatically.
     String source =
         "host=%s port=%s user=%s application_name=%s target_session_attrs=read-write connect_timeout=2"
             .formatted(hosts, ports, member.user(), member.name());
-    // By name: a backup that follows the log too is nobody who could take over.
+    // List standbys by name, so that a backup's WAL stream does not count as a synchronous standby.
     String names =
         members.stream().map(any -> '"' + any.name() + '"').collect(Collectors.joining(", "));
     return List.of(

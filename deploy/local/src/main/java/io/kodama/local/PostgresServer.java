@@ -10,12 +10,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A PostgreSQL of the version on the path, or else Debian's newest, on the loopback address, with
- * fsync on.
+ * A PostgreSQL server on loopback with fsync enabled. Uses the version on the path, or else
+ * Debian's newest.
  */
 public final class PostgresServer extends Part {
 
-  /** The role of a cluster's servers, who may change rows and nothing else. */
+  /** The role of the cluster's servers, which may only read and change rows. */
   static final String SERVERS = "kodama_servers";
 
   private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
@@ -28,14 +28,14 @@ public final class PostgresServer extends Part {
     this(name, folder, port, null);
   }
 
-  /** One of several that replicate. */
+  /** Creates a member of a replication group. */
   PostgresServer(String name, Path folder, int port, @Nullable PostgresGroup group) {
     super(name, "postgres", folder);
     this.port = port;
     this.group = group;
   }
 
-  /** One on a free port; not started. */
+  /** Returns a server on a free port. Does not start it. */
   public static PostgresServer temporary(Path folder) {
     return new PostgresServer("postgres", folder, Programs.freePort());
   }
@@ -52,17 +52,17 @@ public final class PostgresServer extends Part {
     return folder().resolve("data");
   }
 
-  /** For programs other than Java's. */
+  /** Returns the libpq connection URI. */
   String uri() {
     return "postgresql://%s@127.0.0.1:%d/postgres?sslmode=disable".formatted(user(), port);
   }
 
-  /** Who owns the database, and may do everything. */
+  /** Returns the database owner, a superuser. */
   public String user() {
     return "kodama";
   }
 
-  /** Makes the servers' role and gives it its rights, also where it has them already. */
+  /** Creates the servers' role and grants its privileges. Idempotent. */
   void admitServers() {
     try {
       String password = Files.writeString(folder().resolve("password"), "kodama").toString();
@@ -107,8 +107,8 @@ public final class PostgresServer extends Part {
   }
 
   /**
-   * Makes this a standby. Data of a server that was the primary once are not trusted: it may hold
-   * what its successor never got.
+   * Makes this server a standby. The data of a former primary is discarded, because it may have
+   * diverged from its successor.
    */
   private void follow(PostgresServer primary, Path data) throws IOException {
     if (Files.exists(data.resolve("standby.signal"))) {
@@ -132,14 +132,14 @@ public final class PostgresServer extends Part {
     Files.move(unfinished, data);
   }
 
-  /** Where data are made, so that the folder they are for exists only when they are complete. */
+  /** Returns a staging directory, so that the data directory exists only once it is complete. */
   private Path unfinished() {
     Path unfinished = folder().resolve("data.unfinished");
     Programs.deleteAll(unfinished);
     return unfinished;
   }
 
-  /** How much of the primary's log this standby has on disk, in bytes. */
+  /** Returns the WAL position that this standby has received, in bytes. */
   long received() {
     String position = "greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())";
     return Long.parseLong(sql("SELECT pg_wal_lsn_diff(" + position + ", '0/0')", ANSWER).strip());
@@ -166,10 +166,10 @@ public final class PostgresServer extends Part {
   }
 
   /**
-   * Runs SQL as the owner of the database, to its end.
+   * Runs SQL as the database owner and waits for it.
    *
-   * @return what it printed, values only, one row a line
-   * @throws LocalFailure when it does not succeed in time
+   * @return the output: values only, one row per line
+   * @throws LocalFailure if it fails or times out
    */
   public String sql(String statements, Duration timeout) {
     return psql(timeout, Map.of(), "--command=" + statements);
@@ -193,13 +193,13 @@ public final class PostgresServer extends Part {
     return Programs.output(timeout, environment, command.toArray(String[]::new));
   }
 
-  /** Fast: open transactions are rolled back. */
+  /** Fast shutdown: open transactions are rolled back. */
   @Override
   String stopSignal() {
     return "INT";
   }
 
-  /** A primary of several answers as one only when it takes writes: not yet while it recovers. */
+  /** The primary of a group is ready only when it accepts writes, not during recovery. */
   @Override
   public boolean ready() {
     return answers(Duration.ofSeconds(3))
@@ -225,7 +225,7 @@ public final class PostgresServer extends Part {
             == 0;
   }
 
-  /** All programs come from the server's folder, so that their versions match. */
+  /** Returns a program from the server's directory, so that all versions match. */
   private static String program(String name) {
     return Programs.locate("postgres")
         .or(() -> Programs.newest(VERSIONS, "bin/postgres"))

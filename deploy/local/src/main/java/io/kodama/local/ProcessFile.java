@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Remembers a process in a file, with the time it started, so that a later caller finds it and
- * never mistakes a stranger that got the same number for it.
+ * Stores a process ID and start time in a file, so that a later caller can find the process without
+ * being misled by PID reuse.
  */
 final class ProcessFile {
 
-  /** Start times are read with a resolution of a clock tick. */
+  /** Start times have a resolution of one clock tick. */
   private static final long TOLERANCE_MILLIS = 1500;
 
   private final Path file;
@@ -25,7 +25,7 @@ final class ProcessFile {
     Files.writeString(file, process.pid() + "\n" + startMillis(process) + "\n");
   }
 
-  /** The process, if it is still the same and alive. */
+  /** Returns the recorded process, if it is still alive. */
   Optional<ProcessHandle> find() {
     if (!Files.exists(file)) {
       return Optional.empty();

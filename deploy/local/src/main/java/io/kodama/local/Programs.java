@@ -27,7 +27,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Finds and runs the system's programs. {@code scripts/programs} finds them by the same rules. */
+/** Finds and runs system programs. {@code scripts/programs} uses the same search rules. */
 final class Programs {
 
   private static final System.Logger LOG = System.getLogger(Programs.class.getName());
@@ -35,7 +35,7 @@ final class Programs {
   private static final int LAST_PORT = 32_000;
   private static final int PORTS_RESERVED = 2_000;
 
-  /** The limit for a command that returns at once unless the machine stalls. */
+  /** The timeout for a command that returns immediately unless the machine stalls. */
   static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(1);
 
   /** Reservations of the most recently allocated ports, oldest first. See {@link #freePort}. */
@@ -48,7 +48,7 @@ final class Programs {
   }
 
   /**
-   * What makes a command the leader of a session of its own, so that its whole group can be
+   * Returns a command prefix that starts a new session, so that the whole process group can be
    * signalled.
    */
   static List<String> ownSession() {
@@ -77,9 +77,11 @@ final class Programs {
   }
 
   /**
-   * What lets a program that refuses to run as root do so all the same: a user namespace without
-   * mapping, in which it sees itself as nobody while the kernel still lets it open what root owns;
-   * where there are none, as in most containers, it is nobody, whom no permissions keep out.
+   * Returns a command prefix that lets root run a program that rejects root.
+   *
+   * <p>It uses an unmapped user namespace, in which the program sees an unprivileged ID but can
+   * still open root's files. Where namespaces are unavailable, as in most containers, it switches
+   * to user 65534 with CAP_DAC_OVERRIDE.
    */
   static List<String> unprivileged() {
     if (!isRoot()) {
@@ -93,7 +95,7 @@ final class Programs {
             "--reuid=65534",
             "--regid=65534",
             "--clear-groups",
-            "--securebits=+no_setuid_fixup", // or access(2) would not heed the capability
+            "--securebits=+no_setuid_fixup", // otherwise access(2) ignores the capability
             "--inh-caps=+dac_override",
             "--ambient-caps=+dac_override");
   }
@@ -104,7 +106,10 @@ final class Programs {
         .orElseThrow(() -> new LocalFailure(program + " is not installed"));
   }
 
-  /** Searches {@code PATH}, the sbin folders, and then the given folders. A path is used as is. */
+  /**
+   * Searches {@code PATH}, the sbin directories, and then the given directories. A path is used as
+   * is.
+   */
   static Optional<Path> locate(String program, String... folders) {
     Stream<String> path = Arrays.stream(variable("PATH").orElse("").split(":", -1));
     Stream<Path> candidates =
@@ -124,7 +129,7 @@ final class Programs {
     return Optional.ofNullable(System.getenv(name)).filter(value -> !value.isEmpty());
   }
 
-  /** Returns the folder that contains a file, after following symbolic links. */
+  /** Returns the directory that contains a file, after resolving symbolic links. */
   static Path realFolder(Path file) {
     try {
       return file.toRealPath().resolve("..").normalize();
@@ -133,7 +138,7 @@ final class Programs {
     }
   }
 
-  /** Returns the entries of a folder, sorted by name, or none if the folder does not exist. */
+  /** Returns the entries of a directory sorted by name, or an empty list if it does not exist. */
   static List<Path> list(Path folder) {
     if (!Files.isDirectory(folder)) {
       return List.of();
@@ -146,8 +151,7 @@ final class Programs {
   }
 
   /**
-   * The last, by name, of the folders below one that have a program in a subfolder; the newest
-   * version, that is.
+   * Returns the program in the last subdirectory by name that has it, which is the newest version.
    */
   static Optional<Path> newest(Path parent, String below) {
     return list(parent).stream()
@@ -157,8 +161,8 @@ final class Programs {
   }
 
   /**
-   * A process without what the caller has set for PostgreSQL's programs, such as {@code PGPORT}:
-   * that is meant for another server, and these heed it.
+   * Returns a process builder without inherited PostgreSQL variables such as {@code PGPORT}, which
+   * are meant for another server.
    */
   static ProcessBuilder builder(String... command) {
     ProcessBuilder builder = new ProcessBuilder(command);
@@ -166,7 +170,7 @@ final class Programs {
     return builder;
   }
 
-  /** Writes a file of {@code deploy/}, which is in our jar, into a folder; returns where. */
+  /** Extracts a {@code deploy/} file from the jar into a directory and returns its path. */
   static Path resource(String name, Path folder) throws IOException {
     try (InputStream in = Programs.class.getResourceAsStream("/" + name)) {
       if (in == null) {
@@ -178,7 +182,7 @@ final class Programs {
     }
   }
 
-  /** A folder of files that came with this program: where it lies, or copied out of our jar. */
+  /** Returns a bundled resource directory, extracting it first if it is in a jar. */
   static Path folder(String name, Path copy) throws IOException {
     Path own = own();
     if (Files.isDirectory(own)) {
@@ -203,7 +207,7 @@ final class Programs {
     }
   }
 
-  /** Runs a command to its end and returns its status; -1 when it took too long. */
+  /** Runs a command and returns its exit status, or -1 on timeout. */
   static int run(Duration timeout, String... command) {
     try {
       Process process =
@@ -225,9 +229,9 @@ final class Programs {
   }
 
   /**
-   * Runs a command to its end and returns what it printed.
+   * Runs a command and returns its output.
    *
-   * @throws LocalFailure when it fails or takes too long
+   * @throws LocalFailure if it fails or times out
    */
   static String output(Duration timeout, Map<String, String> environment, String... command) {
     String name = Path.of(command[0]).getFileName().toString();
@@ -242,7 +246,7 @@ final class Programs {
             throw new LocalFailure(name + " takes longer than " + timeout);
           }
         } finally {
-          process.destroyForcibly(); // without effect on one that has ended
+          process.destroyForcibly(); // has no effect if it has exited
         }
         String text = Files.readString(printed);
         if (process.exitValue() != 0) {
@@ -261,13 +265,12 @@ final class Programs {
   }
 
   /**
-   * A port that nobody listens on now: below those from which the kernel takes one for every
-   * outgoing connection, so that it is still free when the program that it is for comes to it. None
-   * that was given shortly before.
+   * Returns a free port that was not allocated recently. It is below the ephemeral range, so
+   * outgoing connections cannot take it before its program starts.
    *
    * <p>The TCP port stays unbound until its program starts, and again while it restarts. To keep
-   * other JVMs from allocating it meanwhile, this JVM binds the UDP port of the same number. The
-   * kernel releases that reservation when the JVM ends.
+   * other JVMs from allocating it, this JVM binds the UDP port of the same number. The kernel
+   * releases that reservation when the JVM exits.
    */
   static synchronized int freePort() {
     while (true) {

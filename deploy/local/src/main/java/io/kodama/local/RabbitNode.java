@@ -17,22 +17,22 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * One node of a RabbitMQ cluster of our own: own names, ports, cookie, folders and name service.
- * Runs as whoever calls, from the programs of the system's package but none of its configuration.
+ * A node of an isolated RabbitMQ cluster, with separate names, ports, cookie, directories and epmd.
+ * It runs as the current user and uses the system package's programs but not its configuration.
  */
 public final class RabbitNode extends Part {
 
-  /** The servers' user and its password; the node listens on the loopback address only. */
+  /** The servers' user name and password. The node listens on loopback only. */
   private static final String CREDENTIALS = "kodama";
 
   private static final Duration CONTROL_TIMEOUT = Duration.ofMinutes(1);
 
-  /** One scheduler that does not spin: on a shared machine, more would mostly wake each other. */
+  /** One scheduler without busy waiting. On a shared machine, more would mostly wake each other. */
   private static final String SCHEDULER = "+S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none";
 
   /**
-   * @param amqp where clients connect
-   * @param distribution where nodes talk to each other
+   * @param amqp the client port
+   * @param distribution the internode port
    */
   public record Ports(int amqp, int distribution) {}
 
@@ -44,7 +44,7 @@ public final class RabbitNode extends Part {
   private volatile boolean knownToHaveStarted;
 
   /**
-   * @param index which of the cluster's nodes this is, from 0
+   * @param index this node's zero-based index
    * @param cluster the ports of all nodes
    */
   public RabbitNode(String name, Path folder, Epmd epmd, List<Ports> cluster, int index) {
@@ -60,14 +60,14 @@ public final class RabbitNode extends Part {
     this.index = index;
   }
 
-  /** A cluster of one on free ports, with its own name service; not started. */
+  /** Returns a single node on free ports, with a private epmd. Does not start it. */
   public static RabbitNode temporary(Path folder) {
     Epmd epmd = new Epmd(folder.resolve("epmd"), Programs.freePort());
     Ports ports = new Ports(Programs.freePort(), Programs.freePort());
     return new RabbitNode("rabbit", folder, epmd, true, List.of(ports), 0);
   }
 
-  /** From its next start on, it answers Prometheus at that port. */
+  /** Enables the Prometheus endpoint on this port from the next start. */
   void answerPrometheus(int port) {
     metricsPort = OptionalInt.of(port);
   }
@@ -83,12 +83,12 @@ public final class RabbitNode extends Part {
   /**
    * Runs {@code rabbitmqctl} on this node, which must be running.
    *
-   * @return what it printed
-   * @throws LocalFailure when it does not succeed within a minute
+   * @return the command's output
+   * @throws LocalFailure if it does not succeed within a minute
    */
   public String control(String... arguments) {
     if (!knownToHaveStarted) {
-      knownToHaveStarted = true; // it answers clients a moment before it obeys
+      knownToHaveStarted = true; // the node accepts clients shortly before it accepts commands
       control("await_startup");
     }
     List<String> command = new ArrayList<>(List.of(program("rabbitmqctl").toString()));
@@ -96,7 +96,7 @@ public final class RabbitNode extends Part {
     return Programs.output(CONTROL_TIMEOUT, environment(), command.toArray(String[]::new));
   }
 
-  /** The name by which the other nodes know it. */
+  /** Returns the Erlang node name. */
   public String nodeName() {
     return nodeName(index);
   }
@@ -127,7 +127,7 @@ public final class RabbitNode extends Part {
     for (String common : files) {
       conf.append(Files.readString(Programs.resource(common, folder()))).append('\n');
     }
-    // The last value counts. What is tried out here writes little, and may have a small disk.
+    // The last value wins. A local cluster writes little and may have a small disk.
     conf.append("disk_free_limit.absolute = 50MB\n");
     conf.append("listeners.tcp.1 = 127.0.0.1:").append(port()).append('\n');
     conf.append("default_user = ").append(CREDENTIALS).append('\n');
@@ -183,7 +183,9 @@ public final class RabbitNode extends Part {
     return answer.length() == 7 && answer.getBytes(StandardCharsets.ISO_8859_1)[0] == 1;
   }
 
-  /** Stops it. A temporary node is killed, which is faster, because its data is not used again. */
+  /**
+   * Stops the node. A temporary node is killed, which is faster, because its data is not reused.
+   */
   @Override
   public void close() {
     if (ownsEpmd) {
@@ -231,13 +233,13 @@ public final class RabbitNode extends Part {
                     "RabbitMQ was not found; to install it, see: scripts/programs hint rabbitmq"));
   }
 
-  /** Returns nothing for Debian's wrapper in {@code /usr/sbin}, which works only for root. */
+  /** Returns empty for Debian's wrapper in {@code /usr/sbin}, which works only for root. */
   private static Optional<Path> homeOf(Path program) {
     return Optional.ofNullable(Programs.realFolder(program).getParent())
         .filter(home -> Files.isDirectory(home.resolve("plugins")));
   }
 
-  /** Ports for so many nodes, all free. */
+  /** Returns free ports for the given number of nodes. */
   public static List<Ports> freePorts(int nodes) {
     return IntStream.range(0, nodes)
         .mapToObj(i -> new Ports(Programs.freePort(), Programs.freePort()))

@@ -7,8 +7,8 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
 /**
- * A Redis, replicas of it, and the Sentinels that have a replica take its place when it is lost.
- * Replication is asynchronous: what was written last may go with it.
+ * A Redis primary with replicas and Sentinels for automatic failover. Replication is asynchronous,
+ * so a failover may lose the latest writes.
  */
 public final class RedisGroup implements AutoCloseable {
 
@@ -16,10 +16,11 @@ public final class RedisGroup implements AutoCloseable {
   private final List<SentinelServer> sentinels = new ArrayList<>();
 
   /**
-   * Members {@code redis-1} and so on; the others follow the first until it is lost.
+   * Creates the members {@code redis-1} and so on. The first is the initial primary.
    *
-   * @param ports one for each member
-   * @param sentinelPorts one for each Sentinel; three or more, so that two agree when one is lost
+   * @param ports one port per member
+   * @param sentinelPorts one port per Sentinel; at least three, so that a quorum survives the loss
+   *     of one
    */
   RedisGroup(Path folder, List<Integer> ports, List<Integer> sentinelPorts) {
     for (int port : ports) {
@@ -32,7 +33,7 @@ public final class RedisGroup implements AutoCloseable {
     }
   }
 
-  /** Two members and three Sentinels on free ports; not started. */
+  /** Returns two members and three Sentinels on free ports. Does not start them. */
   public static RedisGroup temporary(Path folder) {
     return new RedisGroup(
         folder,
@@ -45,14 +46,14 @@ public final class RedisGroup implements AutoCloseable {
     sentinels.forEach(sentinel -> sentinel.requirePassword(password));
   }
 
-  /** Members first, then Sentinels. */
+  /** Returns the members, then the Sentinels. */
   List<Part> parts() {
     List<Part> parts = new ArrayList<>(members);
     parts.addAll(sentinels);
     return parts;
   }
 
-  /** The one that clients are sent to; the first while no Sentinel runs that could tell. */
+  /** Returns the current primary, or the first member if no Sentinel is running. */
   public RedisServer inUse() {
     return sentinels.stream()
         .filter(Part::isRunning)
@@ -64,13 +65,13 @@ public final class RedisGroup implements AutoCloseable {
         .orElse(members.getFirst());
   }
 
-  /** What a member's configuration says of the others. */
+  /** Returns the replication line for a member's configuration. */
   String replication(RedisServer member) {
     RedisServer master = inUse();
     return master == member ? "" : "replicaof 127.0.0.1 %d%n".formatted(master.port());
   }
 
-  /** As the servers' user. */
+  /** Returns the Sentinel URI for the servers' user. */
   public String uri() {
     String signIn = "redis-sentinel://kodama:" + RedisServer.PASSWORD + "@";
     return sentinels.stream()
@@ -78,7 +79,7 @@ public final class RedisGroup implements AutoCloseable {
         .collect(Collectors.joining(",", signIn, "#" + SentinelServer.MASTER));
   }
 
-  /** Starts all of them, and waits until one can take the other's place. */
+  /** Starts all processes and waits until failover is possible. */
   public void start() {
     parts().forEach(Part::launch);
     parts().forEach(Part::awaitReady);

@@ -13,8 +13,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Redis that keeps nothing on disk, as everything in it can be rebuilt; with the users of {@code
- * deploy/redis/start.sh}, who all have one password, as it listens on the loopback address only.
+ * A Redis server without persistence, because all its data can be rebuilt. It has the users of
+ * {@code deploy/redis/start.sh}, which share one password because it listens on loopback only.
  */
 public final class RedisServer extends Part {
 
@@ -28,14 +28,14 @@ public final class RedisServer extends Part {
     this(name, folder, port, null);
   }
 
-  /** One of several, of which one is used. */
+  /** Creates a member of a replication group. */
   RedisServer(String name, Path folder, int port, @Nullable RedisGroup group) {
     super(name, "redis", folder);
     this.port = port;
     this.group = group;
   }
 
-  /** One in a folder that is deleted with it, on a free port; not started. */
+  /** Returns a server on a free port in a temporary directory. Does not start it. */
   public static RedisServer temporary(Path folder) {
     return new RedisServer("redis", folder, Programs.freePort());
   }
@@ -49,7 +49,7 @@ public final class RedisServer extends Part {
     settings = lines + "\n";
   }
 
-  /** As the user who may do everything. */
+  /** Returns the URI for the admin user. */
   public String uri() {
     return "redis://admin:%s@127.0.0.1:%d".formatted(PASSWORD, port);
   }
@@ -59,7 +59,7 @@ public final class RedisServer extends Part {
     Path configuration = Programs.resource("redis/redis.conf", folder());
     Files.writeString(configuration, settings, StandardOpenOption.APPEND);
     if (group != null) {
-      // Sentinels write there whom it follows.
+      // Sentinels record the replication source in this file.
       Files.writeString(configuration, group.replication(this), StandardOpenOption.APPEND);
     }
     Files.writeString(password(), PASSWORD);
@@ -96,12 +96,12 @@ public final class RedisServer extends Part {
     }
     environment.put(
         "PATH", folder().resolve("bin") + ":" + Programs.variable("PATH").orElse("/usr/bin:/bin"));
-    // Redis 7.2 and newer refuse to start with a locale that is not installed.
+    // Redis 7.2 and newer do not start with a locale that is not installed.
     environment.put("LC_ALL", "C");
     return environment;
   }
 
-  /** Empties it. */
+  /** Deletes all keys. */
   public void flush() {
     String answer = ask("FLUSHALL", 3);
     if (!answer.equals("+OK")) {
@@ -109,7 +109,9 @@ public final class RedisServer extends Part {
     }
   }
 
-  /** What it answers to somebody who may do everything, up to so many characters. */
+  /**
+   * Runs a command as the admin user and returns up to {@code atMost} characters of the response.
+   */
   public String ask(String command, int atMost) {
     String signIn = "AUTH admin " + PASSWORD + "\r\n";
     String welcome = "+OK\r\n";

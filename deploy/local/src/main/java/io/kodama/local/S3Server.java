@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A store for files that speaks S3 and keeps them in its folder: S3Proxy, which comes with this
- * program. It listens on the loopback address only, and has one bucket.
+ * An S3-compatible store backed by a directory, using the bundled S3Proxy. It listens on loopback
+ * only and has one bucket.
  */
 public final class S3Server extends Part {
 
@@ -18,7 +18,7 @@ public final class S3Server extends Part {
   public static final String ACCESS_KEY = "kodama";
   public static final String SECRET_KEY = "kodama-secret";
 
-  /** Its libraries, apart from everybody's. */
+  /** The resource directory of its libraries, which are kept off the main class path. */
   private static final String LIBRARIES = "s3proxy";
 
   private final int port;
@@ -29,17 +29,17 @@ public final class S3Server extends Part {
     this.port = port;
   }
 
-  /** One in a folder that is deleted with it, on a free port; not started. */
+  /** Returns a server on a free port in a temporary directory. Does not start it. */
   public static S3Server temporary(Path folder) {
     return new S3Server("s3", folder, Programs.freePort());
   }
 
-  /** Whether this program was built with it; where not, files lie in a folder. */
+  /** Returns whether S3Proxy is bundled. If not, files are stored in a directory. */
   public static boolean isIncluded() {
     return S3Server.class.getResource("/" + LIBRARIES) != null;
   }
 
-  /** Where it keeps them, each under its key. */
+  /** Returns the bucket's directory, which holds each object under its key. */
   Path bucket() {
     return folder().resolve("data").resolve(BUCKET);
   }
@@ -53,7 +53,7 @@ public final class S3Server extends Part {
     more = properties;
   }
 
-  /** What a server has to be told to use it, as variables. */
+  /** Returns the environment variables that configure a server to use this store. */
   public Map<String, String> settings() {
     return Map.of(
         "KODAMA_FILES_S3_ENDPOINT", "http://127.0.0.1:" + port,
@@ -92,7 +92,7 @@ public final class S3Server extends Part {
         configuration.toString());
   }
 
-  /** It refuses who does not sign. */
+  /** A running S3Proxy rejects an unsigned request with 403. */
   @Override
   public boolean ready() {
     byte[] request = "GET / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);

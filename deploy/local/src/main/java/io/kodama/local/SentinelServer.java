@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * One of the Sentinels that watch a Redis and its replica, agree when the one in use is lost, and
- * tell clients which one to use. One that starts again learns it from the others.
+ * A Redis Sentinel, which monitors the primary, takes part in failover and reports the current
+ * primary to clients. After a restart, it learns the primary from the other Sentinels.
  */
 public final class SentinelServer extends Part {
 
-  /** What the Sentinels call the Redis that is in use. */
+  /** The master name under which the Sentinels monitor the primary. */
   static final String MASTER = "kodama";
 
   private final int port;
@@ -33,7 +33,7 @@ public final class SentinelServer extends Part {
 
   /**
    * From its next start, requires the password for the default user and for the ACL user {@code
-   * kodama}, who may only look up the master.
+   * kodama}, which may only look up the master.
    */
   void requirePassword(String password) {
     this.password = password;
@@ -66,24 +66,22 @@ public final class SentinelServer extends Part {
     return List.of(RedisServer.program().toString(), configuration.toString(), "--sentinel");
   }
 
-  /** It learns of replicas and of its colleagues within ten seconds. */
+  /** Discovering the replicas and other Sentinels takes up to ten seconds. */
   @Override
   Duration startTimeout() {
     return Duration.ofSeconds(60);
   }
 
-  /** The port of the Redis in use; nothing when it does not say. */
+  /** Returns the port of the current primary, or empty if the Sentinel does not report one. */
   OptionalInt master() {
-    // An array of two texts, each after its length: address and port.
+    // The response is an array of two bulk strings: address and port.
     List<String> answer = ask("SENTINEL GET-MASTER-ADDR-BY-NAME " + MASTER, 64).lines().toList();
     return answer.size() < 5
         ? OptionalInt.empty()
         : OptionalInt.of(Integer.parseInt(answer.get(4)));
   }
 
-  /**
-   * Whether it could replace a Redis that is lost: enough Sentinels agree, and there is another.
-   */
+  /** Returns whether failover is possible: there is a quorum and a replica. */
   @Override
   public boolean ready() {
     return ask("SENTINEL CKQUORUM " + MASTER, 3).equals("+OK")
@@ -93,7 +91,7 @@ public final class SentinelServer extends Part {
   private String ask(String command, int atMost) {
     String signIn = password.isEmpty() ? "" : "AUTH " + password + "\r\n";
     String welcome = password.isEmpty() ? "" : "+OK\r\n";
-    // It closes the connection after QUIT, which ends an answer of unknown length.
+    // QUIT closes the connection, which ends a response of unknown length.
     byte[] request = (signIn + command + "\r\nQUIT\r\n").getBytes(StandardCharsets.US_ASCII);
     String answer = exchange(port, request, welcome.length() + atMost);
     return answer.startsWith(welcome) ? answer.substring(welcome.length()) : answer;

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What runs when the server is started: the jar that people start, or the classes that a test runs
- * with, which are there before any jar is.
+ * How to launch the server: from the release jar, or from the test class path before a jar is
+ * built.
  *
- * @param javaArguments what stands between the JVM's flags and the server's own arguments
+ * @param javaArguments the arguments between the JVM flags and the server's arguments
  */
 public record ServerProgram(List<String> javaArguments) {
 
@@ -22,8 +22,8 @@ public record ServerProgram(List<String> javaArguments) {
   }
 
   /**
-   * The server's jar. Classes that an earlier run left beside it in an archive are loaded from
-   * there, which halves the time to start; the JVM ignores an archive that does not fit.
+   * Launches the server's jar. Uses the class archive of an earlier run if there is one, which
+   * halves the startup time. The JVM ignores an incompatible archive.
    */
   public static ServerProgram jar(Path jar) {
     Path program = jar.toAbsolutePath();

@@ -4,29 +4,29 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What lies between the servers of a cluster and the services they use. A cluster asks it once for
- * each server, when it is made.
+ * Customizes how a cluster's servers connect to its services, for example through proxies. Called
+ * once per server when the cluster is created.
  */
 public interface Wiring {
 
-  /** Nothing: every server uses the services directly. */
+  /** Connects every server directly to the services. */
   Wiring DIRECT = (server, services) -> List.of();
 
   /**
    * The loopback ports of the services.
    *
-   * @param cassandra empty where there is none
+   * @param cassandra empty if Cassandra is not used
    */
   record Services(int redis, int postgres, List<Integer> rabbit, List<Integer> cassandra) {}
 
   /**
-   * Arguments of a server that lead it elsewhere.
+   * Returns the server arguments that redirect its connections.
    *
-   * @param server its name, such as {@code gateway-1}
+   * @param server the server name, such as {@code gateway-1}
    */
   List<String> arguments(String server, Services services);
 
-  /** Variables that a server starts with besides the caller's. */
+  /** Returns additional environment variables for a server. */
   default Map<String, String> environment(String server) {
     return Map.of();
   }

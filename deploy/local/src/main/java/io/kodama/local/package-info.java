@@ -1,11 +1,10 @@
 /**
- * A real Kodama cluster on one machine without containers, from the system's packages: each part a
- * process of its own with its own folder, ports and names, so that nothing is shared with instances
- * that already run. Used by {@code ./kodama cluster} and, as a library, by every test that needs a
- * service it may kill.
+ * Runs a real Kodama cluster on one machine from system packages, without containers. Each
+ * component is a separate process with its own directory, ports and names, isolated from other
+ * instances. Used by {@code ./kodama cluster} and by tests that need a service they can kill.
  *
- * <p>A {@link io.kodama.local.Part} is one process group; {@link io.kodama.local.LocalCluster} puts
- * parts together. Calls block; objects are not thread-safe unless they say so.
+ * <p>A {@link io.kodama.local.Part} is one process group, and {@link io.kodama.local.LocalCluster}
+ * combines them. Calls block. Objects are not thread-safe unless documented.
  */
 @NullMarked
 package io.kodama.local;

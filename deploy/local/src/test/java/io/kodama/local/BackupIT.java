@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A mistake, and then the loss of all servers: all comes back as it was before the mistake. */
+/** Tests point-in-time recovery after an operator error and the loss of all servers. */
 @Tag("system")
 @Requires(Program.POSTGRESQL)
 class BackupIT {
@@ -54,7 +54,7 @@ class BackupIT {
     }
   }
 
-  /** What people sent later is in the log of the database, and the files of it are nowhere. */
+  /** Later messages are in the WAL, but their files were not backed up. */
   @Test
   void shouldBringBackNoMessageWithoutItsFiles() throws IOException {
     Path files = Files.createDirectories(folder.resolve("files"));
@@ -74,7 +74,7 @@ class BackupIT {
       backup.copyFiles(files);
       send(server, files, "aa/2");
       send(server, files, "bb/3");
-      Files.delete(files.resolve("aa/1")); // long after somebody deleted its message
+      Files.delete(files.resolve("aa/1")); // long after its message was deleted
       assertThat(backup.copyFiles(files)).contains(": 2 new");
       send(server, files, "bb/4");
       await().until(() -> backup.hasAllOf(server));
@@ -97,7 +97,7 @@ class BackupIT {
     }
   }
 
-  /** A file is there before a message names it. */
+  /** Writes the file before the message that references it. */
   private static void send(PostgresServer server, Path files, String name) throws IOException {
     Files.createDirectories(files.resolve(name).getParent());
     Files.writeString(files.resolve(name), name);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Each service starts beside whatever else runs on this machine, can be hurt, and leaves nothing
+ * Verifies that each service starts in isolation, can be paused and killed, and leaves no processes
  * behind.
  */
 @Tag("system")
@@ -119,7 +119,7 @@ class PartsIT {
     try {
       line = Files.readString(file);
     } catch (IOException e) {
-      return "gone"; // the session that was asked before may still have been ending
+      return "gone"; // the backend of the previous query may have just exited
     }
     return line.substring(line.lastIndexOf(')') + 2).substring(0, 1);
   }

@@ -50,8 +50,8 @@ class PostgresGroupIT {
       say(second, "c");
 
       second.kill();
-      second.start(); // as what it is now
-      first.start(); // as a copy of its successor
+      second.start(); // restarts as the primary
+      first.start(); // restarts as a standby of its successor
       say(second, "d");
       group.members().forEach(member -> awaitSaid(member, "a b c d"));
       assertThatThrownBy(() -> say(first, "x")).hasMessageContaining("read-only");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class ProgramsTest {
 
-  /** A cluster takes all its ports before any of its parts listens. */
+  /** A cluster allocates all its ports before any component listens. */
   @Test
   void shouldNotGiveAPortTwice() {
     assertThat(Stream.generate(Programs::freePort).limit(1_000)).doesNotHaveDuplicates();

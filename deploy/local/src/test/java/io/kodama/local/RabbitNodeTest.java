@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RabbitNodeTest {
 
-  /** A node that is told of a setting it does not know does not start. */
+  /** A node does not start with an unknown setting. */
   @ParameterizedTest
   @CsvSource({"3.10.8, false", "3.13.7, false", "4.2.9, false", "4.3.0, true", "4.10.1, true"})
   void shouldTellANodeOfNewSettingsOnlyIfItKnowsThem(

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One file with everything that an embedded server has: its database, its signing keys and what
- * people sent. It is made while people chat; {@link Restoration} brings it back.
+ * Writes a single-file backup of an embedded server: its database, signing keys and uploaded files.
+ * The server can stay in use. {@link Restoration} restores it.
  */
 public final class Backup {
 
@@ -39,19 +39,21 @@ public final class Backup {
   private static final Logger LOG = LoggerFactory.getLogger(Backup.class);
   private static final int BUFFER_BYTES = 256 * 1024;
 
-  /** What a backup may leave out. */
+  /** What a backup includes. */
   enum Contents {
     ALL,
-    /** Without the files that people sent, which stay where they are. */
+    /** Excludes uploaded files. */
     DATABASE
   }
 
   private Backup() {}
 
   /**
-   * @param config of an installation whose database runs
-   * @param file is replaced once the new one is whole
-   * @return what it holds, in bytes before they were packed
+   * Writes a full backup.
+   *
+   * @param config the configuration of an installation whose database is running
+   * @param file replaced only once the new backup is complete
+   * @return the uncompressed size in bytes
    */
   public static long write(Config config, Path file) throws StartFailure {
     return write(config, file, Contents.ALL);
@@ -117,7 +119,8 @@ public final class Backup {
           running.get(),
           (name, size, content) -> add(tar, DATABASE + name, size, content));
       copy(tar, KEYS, config.auth().keyFile());
-      // A file is there before a message names it: whatever the database names by now is copied.
+      // A file is stored before a message refers to it, so every file referenced by the database
+      // copy is included.
       if (config.filesDir().isPresent() && contents == Contents.ALL) {
         files(tar, config.filesDir().get());
       }
@@ -141,7 +144,7 @@ public final class Backup {
     }
   }
 
-  /** What was removed meanwhile, nobody misses. */
+  /** Skips a file that was deleted during the backup. */
   private static void copy(TarArchiveOutputStream tar, String name, Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       add(tar, name, Files.size(file), in);
@@ -161,7 +164,8 @@ public final class Backup {
   }
 
   /**
-   * Much of it is packed already: what little is gained by trying harder takes most of the time.
+   * Most of the data is already compressed, so a higher level would gain little and take most of
+   * the time.
    */
   private static final class Quick extends GZIPOutputStream {
 

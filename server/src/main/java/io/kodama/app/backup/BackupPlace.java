@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Where an embedded server's own backups are kept. One thread at a time; blocks. */
+/** Storage for an embedded server's own backups. Blocking and not thread-safe. */
 public interface BackupPlace extends AutoCloseable {
 
-  /** One that is there. */
+  /** A stored backup. */
   record Kept(String name, Instant madeAt) {}
 
   /** Returns why a backup would fail here and what to do, if that is known without writing one. */
@@ -17,10 +17,10 @@ public interface BackupPlace extends AutoCloseable {
     return Optional.empty();
   }
 
-  /** A place on this machine to write one to, out of sight. */
+  /** Returns a hidden local path to which a backup can be written. */
   Path draft(String name) throws IOException;
 
-  /** Takes the draft in; it is there as a whole, or not at all. */
+  /** Stores the written file atomically. */
   void keep(Path draft, String name) throws IOException;
 
   List<Kept> all() throws IOException;

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies the database before a new release changes its schema: the release before could not read it
- * any more, and this is the way back. The files that people sent stay where they are, and serve
- * both.
+ * Backs up the database before a new release migrates its schema. The previous release cannot read
+ * the new schema, so this copy is the way to roll back. Uploaded files are not copied, because both
+ * releases can use them.
  */
 public final class BeforeUpgrade {
 
@@ -23,9 +23,12 @@ public final class BeforeUpgrade {
   private BeforeUpgrade() {}
 
   /**
-   * @param config of an installation whose database runs
-   * @param schema the version that the database has
-   * @throws StartFailure when there is no room: then nothing may be changed
+   * Writes the backup.
+   *
+   * @param config the configuration of an installation whose database is running
+   * @param schema the current schema version
+   * @throws StartFailure if there is not enough space, in which case the schema must not be
+   *     migrated
    */
   public static void copy(Config config, String schema) throws StartFailure {
     if (!config.backup().beforeUpgrade()) {

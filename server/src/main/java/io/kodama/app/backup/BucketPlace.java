@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A bucket in a store that speaks S3. */
+/** Stores backups in an S3-compatible bucket. */
 final class BucketPlace implements BackupPlace {
 
   private final S3Folder folder;

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A folder, best on another disk. What others put there is left alone. */
+/**
+ * Stores backups in a folder, ideally on another disk. Other files in the folder are left
+ * untouched.
+ */
 record FolderPlace(Path folder) implements BackupPlace {
 
   @Override

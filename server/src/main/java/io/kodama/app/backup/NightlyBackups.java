@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has an embedded server back itself up each day: writes all of it, brings that back to see that it
- * is whole, and only then keeps it and removes the oldest. A server that was off at the time does
- * it when it is back.
+ * Backs up an embedded server daily. Each backup is verified by a test restore before it is stored
+ * and expired ones are deleted. A server that was down at the scheduled time catches up after it
+ * starts.
  */
 public final class NightlyBackups implements AutoCloseable {
 
@@ -39,7 +39,7 @@ public final class NightlyBackups implements AutoCloseable {
   private static final Pattern OURS =
       Pattern.compile("kodama-\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d\\.tar\\.gz");
 
-  /** What stays free, for messages. */
+  /** Space that is kept free for messages. */
   private static final long RESERVE_BYTES = 1L << 30;
 
   private final Config config;
@@ -59,7 +59,9 @@ public final class NightlyBackups implements AutoCloseable {
     this.zone = zone;
   }
 
-  /** Nothing where the configuration wants none. The caller starts and closes it. */
+  /**
+   * Returns empty if nightly backups are not configured. The caller starts and closes the result.
+   */
   public static Optional<NightlyBackups> of(Config config, Metrics metrics) {
     BackupConfig wanted = config.backup();
     if (wanted.at().isEmpty()) {
@@ -74,7 +76,7 @@ public final class NightlyBackups implements AutoCloseable {
         new NightlyBackups(config, place, InstantSource.system(), ZoneId.systemDefault()));
   }
 
-  /** Warns at once if backups cannot be written. The first one begins after a minute. */
+  /** Warns immediately if backups cannot be written. The first one starts after a minute. */
   public void start() {
     // A network disk may not respond, which must not delay the server's start.
     Thread.ofPlatform().name("backup-check").daemon().start(this::warnOfProblem);
@@ -85,7 +87,7 @@ public final class NightlyBackups implements AutoCloseable {
     place.problem().ifPresent(problem -> LOG.warn("nightly backups will fail: {}", problem));
   }
 
-  /** When those were made that are there now. Blocks. */
+  /** Returns the creation times of the stored backups. Blocks. */
   public List<Instant> times() throws IOException {
     return ours().stream().map(Kept::madeAt).toList();
   }
@@ -98,7 +100,7 @@ public final class NightlyBackups implements AutoCloseable {
     if (clock.instant().isBefore(notBefore)) {
       return;
     }
-    // Packing is work for minutes, which would take one of few threads from those who chat.
+    // Compression takes minutes and would occupy one of the few carrier threads that serve users.
     Thread work = Thread.ofPlatform().name("backup").daemon().start(this::makeIfDue);
     try {
       work.join();
@@ -107,7 +109,7 @@ public final class NightlyBackups implements AutoCloseable {
     }
   }
 
-  /** Also looks after those that are there. One thread at a time. */
+  /** Creates a backup if one is due, and deletes expired ones. Must not be called concurrently. */
   void makeIfDue() {
     try {
       Optional<Instant> newest = times().stream().max(Comparator.naturalOrder());
@@ -129,7 +131,7 @@ public final class NightlyBackups implements AutoCloseable {
     }
   }
 
-  /** The last time of day that has come. */
+  /** Returns the most recent scheduled time. */
   private Instant lastTime() {
     ZonedDateTime now = clock.instant().atZone(zone);
     ZonedDateTime today = now.with(at);
@@ -177,7 +179,7 @@ public final class NightlyBackups implements AutoCloseable {
     }
   }
 
-  /** One that is being made is given up when the database goes. */
+  /** A backup in progress is aborted when the database stops. */
   @Override
   public void close() {
     isClosed = true;

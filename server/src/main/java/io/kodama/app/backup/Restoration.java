@@ -20,9 +20,9 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings back what {@link Backup} wrote, where no server has been yet. All of it is unpacked beside
- * its place first, and the database moves in last: what is cut off leaves nothing that a server
- * would take for whole.
+ * Restores a {@link Backup} into a folder that no server has used. Everything is first extracted
+ * next to its destination, and the database is moved into place last, so an interrupted restore
+ * never looks complete to a server.
  */
 public final class Restoration {
 
@@ -41,8 +41,8 @@ public final class Restoration {
   }
 
   /**
-   * Unpacks it into the places that the configuration names. Whoever opens the installation then
-   * has its database come to the moment of the backup.
+   * Extracts a backup to the configured locations. The database recovers to the time of the backup
+   * when the installation is next opened.
    */
   public static void unpack(Config config, Path file) throws StartFailure {
     if (config.composition() != Composition.EMBEDDED) {
@@ -61,7 +61,7 @@ public final class Restoration {
     new Restoration(data, config.auth().keyFile(), config.filesDir().orElse(null)).run(file);
   }
 
-  /** Unpacks the database alone, to see whether it is whole. Everything is read to its end. */
+  /** Extracts only the database, for verification. The whole archive is still read. */
   static void unpackDatabase(Path data, Path file) throws StartFailure {
     new Restoration(data, null, null).run(file);
   }
@@ -70,7 +70,7 @@ public final class Restoration {
     try {
       try {
         FileOwner owner = FileOwner.of(nearest(database));
-        clear(); // what an earlier one left that was cut off
+        clear(); // leftovers of an interrupted restore
         read(file);
         if (FileOwner.of(unfinished(database)).isRoot()) {
           give(owner);
@@ -85,7 +85,7 @@ public final class Restoration {
     }
   }
 
-  /** The folder, or the one that it will be made in. */
+  /** Returns the folder or its nearest existing ancestor. */
   private static Path nearest(Path folder) {
     Path there = folder;
     while (!Files.exists(there)) {
@@ -94,7 +94,7 @@ public final class Restoration {
     return there;
   }
 
-  /** Root may bring back what another user's server is to run with. */
+  /** Changes ownership, because root may restore data for a server that runs as another user. */
   private void give(FileOwner owner) throws IOException {
     owner.takeAll(unfinished(database));
     owner.take(database.resolveSibling(""));
@@ -110,7 +110,7 @@ public final class Restoration {
     return place.resolveSibling(place.getFileName() + UNFINISHED);
   }
 
-  /** Within the folder, which may be a disk of its own. */
+  /** Stages inside the folder, which may be a separate file system. */
   private static Path unfinishedIn(Path folder) {
     return folder.resolve(UNFINISHED);
   }

@@ -6,15 +6,17 @@ import io.kodama.platform.runtime.StartFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Brings a backup back beside the server that wrote it, and reads all of it. */
+/** Verifies a backup by restoring it next to the running server and reading all of it. */
 final class RestoreCheck {
 
   private RestoreCheck() {}
 
   /**
-   * @param place for the time of it; has room for a second database
-   * @return how many messages it has
-   * @throws StartFailure when it is not whole
+   * Runs the check.
+   *
+   * @param place a temporary folder with space for a second database
+   * @return the number of messages in the backup
+   * @throws StartFailure if the backup is incomplete or corrupt
    */
   static long run(Path file, Path place) throws StartFailure {
     try {

@@ -1,4 +1,4 @@
-/** Everything that one process with everything inside has, in one file. */
+/** Single-file backup and restore of an embedded server. */
 @NullMarked
 package io.kodama.app.backup;
 

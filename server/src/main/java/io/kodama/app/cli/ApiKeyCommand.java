@@ -27,7 +27,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Makes, lists and revokes API keys, while the server runs or not. */
+/** Creates, lists and revokes API keys, whether or not the server is running. */
 @Command(
     name = "apikey",
     description = {
@@ -49,7 +49,7 @@ final class ApiKeyCommand implements Runnable {
         Objects.requireNonNull(spec).commandLine(), "Say what to do: create, list or revoke.");
   }
 
-  /** What all of them begin and end with. */
+  /** The base class of the subcommands, which opens and closes the installation. */
   abstract static class OnKeys implements Callable<Integer> {
 
     @Spec private @Nullable CommandSpec spec;
@@ -70,7 +70,7 @@ final class ApiKeyCommand implements Runnable {
     }
   }
 
-  /** Prints nothing but the key, for scripts. */
+  /** Prints only the key, for use in scripts. */
   @Command(
       name = "create",
       description = {
@@ -144,7 +144,7 @@ final class ApiKeyCommand implements Runnable {
     }
   }
 
-  /** What a key may do that was not made for everything. */
+  /** Describes the rights of a restricted key. Empty for a key with all rights. */
   private static String limits(Set<Right> rights) {
     return rights.size() == Right.values().length
         ? ""

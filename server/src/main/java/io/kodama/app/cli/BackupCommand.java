@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Writes everything that a server has into one file, while it runs or not. */
+/** Writes a full single-file backup, whether or not the server is running. */
 @Command(
     name = "backup",
     description = {

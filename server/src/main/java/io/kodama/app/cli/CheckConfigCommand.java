@@ -25,7 +25,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Says whether a configuration file is good, or names everything that is not. */
+/** Validates a configuration file and reports all problems. */
 @Command(
     name = "check-config",
     description = "Checks a configuration file together with the environment.")
@@ -63,7 +63,9 @@ final class CheckConfigCommand implements Callable<Integer> {
     return files.problems();
   }
 
-  /** In the Debian package, the service's user and sandbox decide, not this command's. */
+  /**
+   * With the Debian package, the service's user and sandbox are checked instead of this command's.
+   */
   private static List<String> unwritableDirectories(Config config) {
     Optional<ServiceSandbox> service = SystemdService.ofPackage().flatMap(ServiceSandbox::of);
     Map<Path, String> settings = new LinkedHashMap<>();

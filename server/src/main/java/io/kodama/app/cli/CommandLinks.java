@@ -4,7 +4,7 @@ import io.kodama.platform.config.HttpConfig;
 import java.util.Optional;
 import java.util.Set;
 
-/** The address with which the links that commands print begin. */
+/** Determines the base URL of the links that commands print. */
 final class CommandLinks {
 
   private static final Set<String> LOCAL = Set.of("0.0.0.0", "::", "127.0.0.1", "::1");

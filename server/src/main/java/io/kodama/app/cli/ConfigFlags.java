@@ -15,14 +15,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/** Gives a command {@code --config FILE} and a flag for every setting. */
+/** Adds {@code --config FILE} and a flag for every setting to a command. */
 final class ConfigFlags {
 
   /**
-   * A flag that the help names.
+   * A flag that is listed in the help.
    *
-   * @param name short, or the setting's own
-   * @param label what stands for its value
+   * @param name a short name, or the setting's key
+   * @param label the placeholder for its value
    */
   private record Shown(String key, String name, String label) {}
 
@@ -37,17 +37,20 @@ final class ConfigFlags {
 
   private ConfigFlags() {}
 
-  /** For a command that runs servers: the help names what most people set. */
+  /** For a command that runs a server. The help lists the most common settings. */
   static void addTo(CommandSpec spec) {
     add(spec, USUAL);
   }
 
-  /** For a command on an installation: the help names how to say which one. */
+  /** For a command that operates on an installation. The help lists the flags that select it. */
   static void addPlaceTo(CommandSpec spec) {
     add(spec, List.of(DATA));
   }
 
-  /** For a command whose settings come from a file or the environment: the help names none. */
+  /**
+   * For a command whose settings come from a file or the environment. The help lists no setting
+   * flags.
+   */
   static void addHiddenTo(CommandSpec spec) {
     add(spec, List.of());
   }
@@ -82,16 +85,16 @@ final class ConfigFlags {
         .build();
   }
 
-  /** Reads everything that was set; warnings are logged. */
+  /** Loads the configuration and logs any warnings. */
   static Config load(ParseResult parsed, Map<String, String> environment) {
     return load(parsed, environment, Map.of(), Map.of());
   }
 
   /**
-   * The same for a command that has its own idea of some settings.
+   * Loads the configuration with command-specific values.
    *
-   * @param unlessSet what holds where nothing else was said, by key
-   * @param always what holds whatever was said, by key
+   * @param unlessSet defaults, by key
+   * @param always overrides, by key
    */
   private static Config load(
       ParseResult parsed,
@@ -107,7 +110,7 @@ final class ConfigFlags {
     return config;
   }
 
-  /** The same for a server that shows the demo. */
+  /** Loads the configuration of a demo server. */
   static Config loadForDemo(ParseResult parsed, Map<String, String> environment) {
     Config asked = add(new ConfigSources(), parsed, environment).load();
     boolean folderNamed = parsed.hasMatchedOption("--" + DATA.key());

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Takes along what people said. */
+/** Exports rooms and messages to a ZIP archive. */
 @Command(
     name = "export",
     description = {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Looks after the files that people send, while the server runs or not. */
+/** Manages file storage, whether or not the server is running. */
 @Command(
     name = "files",
     description = "Looks after the files that people send.",

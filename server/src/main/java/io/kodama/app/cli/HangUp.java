@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The signal HUP, by which Java would end the process. {@code systemctl reload} asks with it that
- * files be read again; only when the terminal in which the server runs was closed is it an end.
+ * Handles SIGHUP, on which the JVM would otherwise exit. {@code systemctl reload} sends it to
+ * reload files. The process exits only if the server's terminal was closed.
  */
 final class HangUp {
 
@@ -23,19 +23,22 @@ final class HangUp {
 
   private HangUp() {}
 
-  /** From here on the signal does not end the process. */
+  /** Installs the handler. From now on the signal does not end the process. */
   static HangUp caught() {
     HangUp hangUp = new HangUp();
     hangUp.install();
     return hangUp;
   }
 
-  /** What is to be done from here on. */
+  /** Sets the action to run on the signal. */
   void then(Runnable reload) {
     this.reload = reload;
   }
 
-  /** Without naming the class, since the compiler warns of it in a way that nothing silences. */
+  /**
+   * Uses reflection, because referring to the class causes a compiler warning that cannot be
+   * suppressed.
+   */
   private void install() {
     try {
       Class<?> signal = Class.forName("sun.misc.Signal");
@@ -53,7 +56,7 @@ final class HangUp {
     }
   }
 
-  @SuppressWarnings("UnusedMethod") // called by its handle
+  @SuppressWarnings("UnusedMethod") // called through a method handle
   private void received() {
     if (inTerminal && !hasTerminal()) {
       System.exit(0);
@@ -61,7 +64,7 @@ final class HangUp {
     reload.run();
   }
 
-  /** A process whose terminal was closed cannot open it any more. */
+  /** A process can no longer open its terminal once that was closed. */
   private static boolean hasTerminal() {
     try (FileInputStream terminal = new FileInputStream("/dev/tty")) {
       return terminal.getFD().valid();

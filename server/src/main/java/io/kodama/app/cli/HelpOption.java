@@ -3,7 +3,7 @@ package io.kodama.app.cli;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** {@code --help}, for commands that have no version of their own. */
+/** Adds {@code --help} to commands that have no {@code --version} option. */
 final class HelpOption {
 
   static void addTo(CommandSpec spec) {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Looks after where messages lie, while the servers run or not. */
+/** Manages where messages are stored, whether or not the servers are running. */
 @Command(
     name = "history",
     description = "Looks after where messages lie.",

@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Moves in from another chat. */
+/** Imports data from another chat system. */
 @Command(
     name = "import",
     description = {
@@ -97,7 +97,7 @@ final class ImportCommand extends OnInstallation {
   }
 
   private static String token(String host) throws StartFailure {
-    // Java 25 has none again where nobody types.
+    // As of Java 25, there is again no console when the input is not interactive.
     Optional<Console> terminal = Optional.ofNullable(System.console()).filter(Console::isTerminal);
     if (terminal.isPresent()) {
       return String.valueOf(terminal.get().readPassword("Token for %s: ", host));

@@ -29,7 +29,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Invites people, while the server runs or not. */
+/** Creates invitations, whether or not the server is running. */
 @Command(
     name = "invite",
     description = "Invites people to the server.",
@@ -49,7 +49,7 @@ final class InviteCommand implements Runnable {
         Objects.requireNonNull(spec).commandLine(), "Say what to do: create.");
   }
 
-  /** Prints nothing but the link, for scripts. */
+  /** Prints only the link, for use in scripts. */
   @Command(
       name = "create",
       description = "Prints a link by which people make an account and come into channels.",

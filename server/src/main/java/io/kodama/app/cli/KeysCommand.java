@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Makes a file of signing keys, and replaces a key step by step. */
+/** Creates the signing key file and rotates keys step by step. */
 @Command(
     name = "keys",
     description = {

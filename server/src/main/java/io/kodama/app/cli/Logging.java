@@ -12,14 +12,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sets up the log on standard error: text for people, one JSON object a line for collectors; and
- * {@link #ANNOUNCEMENTS} on standard output.
+ * Configures logging to standard error, as text or as one JSON object per line, and {@link
+ * #ANNOUNCEMENTS} to standard output.
  */
 final class Logging {
 
   /**
-   * What the server says to whoever started it, and programs wait for: the plain sentence, or with
-   * JSON an object like the log's.
+   * Startup messages for the operator, which scripts also wait for. They are plain sentences, or
+   * log objects in JSON format.
    */
   static final Logger ANNOUNCEMENTS = LoggerFactory.getLogger("kodama");
 
@@ -33,7 +33,7 @@ final class Logging {
     context.putProperty(FORMAT, format.name());
     ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
     root.setLevel(Level.WARN);
-    // A terminal shows the time zone of its machine, a file that is read elsewhere does not.
+    // Includes the UTC offset, because a log file may be read in another time zone.
     root.addAppender(
         console(
             context,
@@ -41,7 +41,7 @@ final class Logging {
             format,
             "%d{yyyy-MM-dd HH:mm:ss.SSSXXX} %-5level %-18logger{0} %msg %kvp%n%ex"));
     context.getLogger("io.kodama").setLevel(Level.INFO);
-    // Reports each of its attempts to reconnect; our own adapters say once that Redis is away.
+    // Lettuce logs every reconnect attempt. The Redis adapters log each outage once.
     context.getLogger("io.lettuce.core.protocol").setLevel(Level.ERROR);
     ch.qos.logback.classic.Logger announcements = context.getLogger(ANNOUNCEMENTS.getName());
     announcements.setLevel(Level.INFO);
@@ -49,7 +49,7 @@ final class Logging {
     announcements.addAppender(console(context, "System.out", format, "%msg%n"));
   }
 
-  /** Whether every line is to be a JSON object. */
+  /** Returns whether every line must be a JSON object. */
   static boolean isJson() {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
     return LogFormat.JSON.name().equals(context.getProperty(FORMAT));

@@ -20,8 +20,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * The command line. Exits with 0 on success, with 1 and one sentence of what is wrong and how to
- * mend it, with 2 when the command line itself is wrong.
+ * The command line. Exits with 0 on success, with 1 and a message that states the problem and its
+ * fix on failure, and with 2 on a usage error.
  */
 @Command(
     name = "kodama",
@@ -54,7 +54,7 @@ public final class Main implements Runnable {
 
   private Main() {}
 
-  /** What {@code --version} shows. */
+  /** Provides the output of {@code --version}. */
   static final class ProductVersion implements IVersionProvider {
 
     @Override
@@ -66,11 +66,11 @@ public final class Main implements Runnable {
   public static void main(String[] args) {
     CarrierThreads.prepare(System.getProperties());
     HostLookup.forgetUnknownHostsSoon();
-    Logging.configure(LogFormat.TEXT); // until the configuration says otherwise
+    Logging.configure(LogFormat.TEXT); // until the configuration is loaded
     System.exit(commandLine().execute(args));
   }
 
-  /** The whole command line, for a test that looks at what it writes. */
+  /** Builds the command line. Public so that tests can capture its output. */
   public static CommandLine commandLine() {
     CommandLine line = new CommandLine(new Main());
     for (CommandLine command : line.getSubcommands().values()) {

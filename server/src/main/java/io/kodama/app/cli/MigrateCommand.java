@@ -12,8 +12,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * Brings a cluster's schema up to date as the user that owns it, so that servers can run as one
- * that may only change rows.
+ * Migrates a cluster's schema as its owner, so that servers can run as a user that may only modify
+ * rows.
  */
 @Command(
     name = "migrate",
@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false)
 final class MigrateCommand implements Callable<Integer> {
 
-  /** A database may be starting together with this. */
+  /** The database may be starting at the same time. */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   @Spec private @Nullable CommandSpec spec;

@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Takes what a server by itself has to a cluster. */
+/** Migrates an embedded server to a cluster. */
 @Command(
     name = "move",
     description = {

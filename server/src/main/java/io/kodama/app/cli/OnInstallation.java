@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** A command that looks after an installation, whether its servers run or not. */
+/** A command that operates on an installation, whether or not its servers are running. */
 abstract class OnInstallation implements Callable<Integer> {
 
-  /** Exit code of a command that found done what it was to do, so that scripts can repeat it. */
+  /** The exit code when the work was already done, so that scripts can safely repeat a command. */
   static final int DONE_BEFORE = 3;
 
   @Spec private @Nullable CommandSpec spec;
@@ -33,7 +33,7 @@ abstract class OnInstallation implements Callable<Integer> {
     }
   }
 
-  /** Shows each line at once, for work that takes long. */
+  /** Returns a printer that flushes each line, for long-running work. */
   static Consumer<String> lines(PrintWriter out) {
     return line -> {
       out.println(line);
@@ -41,7 +41,7 @@ abstract class OnInstallation implements Callable<Integer> {
     };
   }
 
-  /** Tells, beside what scripts read. */
+  /** Prints to standard error, apart from the output that scripts read. */
   final void tell(String sentence) {
     PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
     err.println(sentence);

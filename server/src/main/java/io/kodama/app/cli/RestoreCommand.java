@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-/** Brings back what backup wrote, and opens its database to see that it is whole. */
+/** Restores a backup and opens its database to verify it. */
 @Command(
     name = "restore",
     description = {

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-/** Runs the server until it is told to stop. */
+/** Runs the server until it receives a stop signal. */
 @Command(
     name = "run",
     description = {
@@ -87,7 +87,7 @@ final class RunCommand implements Callable<Integer> {
     }
   }
 
-  /** What an administrator asks of a log first. */
+  /** Logs the version, the data folder and the free disk space. */
   private static void introduce(Config config) {
     LOG.info(
         "Kodama {}, data in {}, {}",

@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Looks after the index with which messages are found, while the server runs. */
+/** Manages the search index while the server is running. */
 @Command(
     name = "search",
     description = "Looks after the index with which messages are found.",

@@ -7,14 +7,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The end of the process on SIGTERM or SIGINT: the server is closed in order and the process exits
- * with 0, since it did what it was asked. Should that hang, the process exits with 1 after a bound.
+ * The shutdown hook for SIGTERM and SIGINT. Closes the server gracefully and exits with 0, because
+ * the stop was requested. Exits with 1 if closing hangs past a timeout.
  */
 final class Shutdown implements Runnable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Shutdown.class);
 
-  /** What closing takes besides sending clients elsewhere: the sum of the parts' own bounds. */
+  /** The time allowed in addition to draining clients: the sum of the components' timeouts. */
   private static final Duration BESIDES_DRAIN = Duration.ofSeconds(15);
 
   private final AutoCloseable server;
@@ -22,7 +22,7 @@ final class Shutdown implements Runnable {
   private final IntConsumer exit;
 
   /**
-   * @param exit ends the process at once with a status
+   * @param exit halts the process with a status
    */
   Shutdown(AutoCloseable server, Duration bound, IntConsumer exit) {
     this.server = server;
@@ -31,7 +31,7 @@ final class Shutdown implements Runnable {
   }
 
   /**
-   * @param drain how long clients may take to go elsewhere
+   * @param drain how long clients may take to reconnect elsewhere
    */
   static void onSignal(Server server, Duration drain) {
     Shutdown shutdown = new Shutdown(server, drain.plus(BESIDES_DRAIN), Runtime.getRuntime()::halt);

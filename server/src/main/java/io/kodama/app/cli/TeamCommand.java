@@ -21,14 +21,14 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Shows and changes what holds for everybody, while the server runs or not. */
+/** Shows and changes the server-wide settings, whether or not the server is running. */
 @Command(
     name = "team",
     description = "What the team is called, who may join it, and what else holds for everybody.",
     subcommands = {TeamCommand.Show.class, TeamCommand.Set.class})
 final class TeamCommand implements Runnable {
 
-  /** What each is called in a file of settings. */
+  /** Maps each name to its key in the configuration file. */
   private static final Map<String, String> KEYS = keys();
 
   @Spec private @Nullable CommandSpec spec;
@@ -57,7 +57,7 @@ final class TeamCommand implements Runnable {
     return new TeamRules(installation.stores().settings(), config.team(), InstantSource.system());
   }
 
-  /** One a line, for scripts. */
+  /** Prints one setting per line, for use in scripts. */
   private static int show(TeamConfig now, PrintWriter out) {
     out.println("name=" + now.name());
     out.println("registration=" + word(now.registration()));

@@ -26,7 +26,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Makes accounts, and helps people who cannot sign in, while the server runs or not. */
+/** Creates accounts and resets passwords, whether or not the server is running. */
 @Command(
     name = "user",
     description = "Makes accounts, a new server's first too, and helps who cannot sign in.",
@@ -50,7 +50,7 @@ final class UserCommand implements Runnable {
         .orElseThrow(() -> new StartFailure("the user was removed at this moment"));
   }
 
-  /** Prints nothing but the link, for scripts. */
+  /** Prints only the link, for use in scripts. */
   @Command(
       name = "create",
       description = {
@@ -115,7 +115,7 @@ final class UserCommand implements Runnable {
     }
   }
 
-  /** Prints nothing but the link, for scripts. */
+  /** Prints only the link, for use in scripts. */
   @Command(
       name = "reset",
       description = {

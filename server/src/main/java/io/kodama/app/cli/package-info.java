@@ -1,6 +1,6 @@
 /**
- * The command line: {@link io.kodama.command.Main} is where the process begins, and each command is
- * a class. Also what a process has besides a server: its log, its signals, its exit status.
+ * The command line. {@link io.kodama.command.Main} is the entry point, and each command is a class.
+ * Also contains process-level concerns: logging, signals and the exit status.
  */
 @NullMarked
 package io.kodama.app.cli;

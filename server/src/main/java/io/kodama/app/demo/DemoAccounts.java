@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The accounts that {@code --demo} makes, on a server that goes on without it: everybody knows
- * their password, and one of them may be the administrator. Whoever changed the password of one
- * owns it. Blocks, for a hash for each that has a password.
+ * Disables the accounts created by {@code --demo} when the server runs without that flag, because
+ * their password is public and one may be the administrator. An account whose password was changed
+ * is left untouched. Blocks for one password hash per account that has a password.
  */
 public final class DemoAccounts {
 
@@ -31,9 +31,9 @@ public final class DemoAccounts {
   }
 
   /**
-   * Switches them off; what they wrote stays.
+   * Disables the accounts. Their messages are kept.
    *
-   * @return those that were on
+   * @return the accounts that were enabled
    */
   public List<User> switchOff() {
     List<Credentials> named =
@@ -56,14 +56,17 @@ public final class DemoAccounts {
     return open;
   }
 
-  /** Those that are off, also since an earlier start: tokens that came of no sign-in may last. */
+  /**
+   * Returns all disabled accounts, including those from an earlier start, whose sessionless tokens
+   * may still be valid.
+   */
   public List<UserId> off() {
     return users.switchedOff(names()).stream().map(User::userId).toList();
   }
 
   /**
-   * Switches on again what {@link #switchOff} has switched off. The first of them is administrator
-   * again only where nobody else has registered.
+   * Re-enables the accounts that {@link #switchOff} disabled. The first becomes an administrator
+   * again only if no other user has registered.
    */
   public void switchOn() {
     List<User> off = users.switchedOff(names());
@@ -82,7 +85,7 @@ public final class DemoAccounts {
     return DemoScript.STUDIO.people().stream().map(DemoScript.Person::username).toList();
   }
 
-  /** Nobody else hashes yet. */
+  /** No other hashing runs at this point of startup. */
   private static PasswordHasher hasher() {
     return new PasswordHasher(1, PATIENCE);
   }

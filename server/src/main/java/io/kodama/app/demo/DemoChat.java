@@ -50,23 +50,23 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
 /**
- * Fills an installation with a few people and what they said, for trying it out. Everything goes
- * the way of any user's doing: accounts are registered, messages are appended to the ingest log.
- * Running it again changes nothing: accounts and rooms are found, and messages have client ids that
- * follow from their place in the script. Blocks.
+ * Seeds an installation with demo users and messages. It uses the normal code paths: accounts are
+ * registered and messages are appended to the ingest log. It is idempotent, because existing
+ * accounts and rooms are reused and client ids are derived from each message's position in the
+ * script. Blocking.
  *
- * <p>The first of them is the administrator if nobody registered before, as on any empty server; it
- * is never made one on a server that is in use, since everybody knows the password.
+ * <p>As on any empty server, the first demo user becomes the administrator if no user has
+ * registered before. That never happens on a server in use, because the password is public.
  */
 public final class DemoChat {
 
-  /** The password of all of them. */
+  /** The password of all demo users. */
   public static final String PASSWORD = "kodama-demo";
 
   /**
-   * What it reaches the rest of the system through.
+   * The seeder's dependencies.
    *
-   * @param ingest takes the conversations directly, as they are of the past
+   * @param ingest receives the messages directly, because they have past timestamps
    */
   public record Ports(
       UserStore users,
@@ -95,11 +95,11 @@ public final class DemoChat {
   }
 
   /**
-   * Adds what is missing of the script.
+   * Adds the parts of the script that are missing.
    *
-   * @return the users of the demo, in the order of the script
-   * @throws StartFailure when somebody else has one of their names, or the server does not take
-   *     their messages
+   * @return the demo users, in script order
+   * @throws StartFailure if another user has one of their usernames, or the server rejects their
+   *     messages
    */
   public List<User> add(DemoScript script) throws StartFailure {
     for (Person person : script.people()) {
@@ -262,7 +262,10 @@ public final class DemoChat {
     }
   }
 
-  /** Everybody has read up to what they said last. What was accepted may yet be to be stored. */
+  /**
+   * Marks each user as having read up to their own last message, after waiting for the accepted
+   * messages to be stored.
+   */
   private void read(Conversation conversation, RoomId room) throws StartFailure {
     long deadline = System.nanoTime() + STORED_WAIT.toNanos();
     List<Message> said =

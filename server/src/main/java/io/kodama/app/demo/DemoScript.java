@@ -4,20 +4,20 @@ import io.kodama.model.RoomType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the demo chat consists of: a small studio that plans a weekend on Yakushima. */
+/** The content of the demo: a small studio that plans a weekend on Yakushima. */
 public record DemoScript(List<Person> people, List<Conversation> conversations) {
 
   record Person(String username, String displayName) {}
 
   /**
    * @param name null for a direct room
-   * @param members user names; the first one owns the room
+   * @param members usernames; the first owns the room
    */
   record Conversation(
       RoomType type, @Nullable String name, List<String> members, List<Line> lines) {}
 
   /**
-   * @param minutesAgo how long before now it was said
+   * @param minutesAgo the age of the message
    */
   record Line(String username, int minutesAgo, String text) {}
 

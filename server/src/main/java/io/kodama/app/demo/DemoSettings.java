@@ -7,13 +7,13 @@ import java.net.UnknownHostException;
 import java.util.Map;
 
 /**
- * The settings of a run with {@code --demo}. Everybody knows the passwords of the demo, so it gets
- * a folder, keys and a database of its own, and only this machine reaches it, unless {@code --data}
- * and {@code http.host} say otherwise. In a cluster, whose database is named, it is a guest.
+ * The settings of a run with {@code --demo}. The demo's passwords are public, so it gets a separate
+ * folder, keys and database and listens only on this machine, unless {@code --data} and {@code
+ * http.host} are given. In a cluster it uses the configured database.
  */
 public final class DemoSettings {
 
-  /** Within the data folder, so that whoever may write there may try the demo too. */
+  /** A subfolder of the data folder, so that the demo needs no additional permissions. */
   public static final String FOLDER = "demo";
 
   private static final Map<String, String> THIS_MACHINE = Map.of("http.host", "127.0.0.1");
@@ -21,19 +21,19 @@ public final class DemoSettings {
   private DemoSettings() {}
 
   /**
-   * What holds unless something else was said, by key.
+   * Returns the demo's defaults, by key.
    *
-   * @param asked what was said
+   * @param asked the configuration as given
    */
   public static Map<String, String> unlessSet(Config asked) {
     return isGuest(asked) ? Map.of() : THIS_MACHINE;
   }
 
   /**
-   * What holds whatever was said, by key.
+   * Returns the demo's overrides, by key.
    *
-   * @param asked what was said
-   * @param folderNamed whether that names a folder for the demo itself
+   * @param asked the configuration as given
+   * @param folderNamed whether a data folder was given explicitly for the demo
    */
   public static Map<String, String> always(Config asked, boolean folderNamed) {
     return isGuest(asked) || folderNamed
@@ -45,7 +45,7 @@ public final class DemoSettings {
     return asked.composition() == Composition.CLUSTER;
   }
 
-  /** Whether nobody else can reach it. */
+  /** Returns whether the server listens only on a loopback address. */
   public static boolean isForThisMachine(Config config) {
     try {
       return InetAddress.getByName(config.http().host()).isLoopbackAddress();

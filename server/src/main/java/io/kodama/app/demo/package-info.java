@@ -1,6 +1,6 @@
 /**
- * What {@code --demo} shows: people, their conversations and the settings of such a run. It writes
- * through the same ports as everybody. On a server that goes on without it, its accounts are off.
+ * The users, conversations and settings of {@code --demo}. The demo writes through the same ports
+ * as normal use. Its accounts are disabled when the server runs without the flag.
  */
 @NullMarked
 package io.kodama.app.demo;

@@ -21,15 +21,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the gateways of what was committed, and waits until they have applied it: when the caller
- * has the answer, a removed member hears nothing more and an added one hears everything. The wait
- * is bounded; a gateway that missed a change learns of it when it reconciles with the store.
+ * Publishes committed room changes to the gateways and waits until they have applied them. Once the
+ * caller has its response, a removed member receives no more messages and an added member receives
+ * all of them. The wait is bounded. A gateway that missed a change picks it up when it reconciles
+ * with the store.
  */
 public final class Announcements {
 
   private static final Logger LOG = LoggerFactory.getLogger(Announcements.class);
 
-  /** A little more than delivery's own bound. */
+  /** Slightly longer than the delivery timeout. */
   private static final Duration WAIT = Duration.ofSeconds(3);
 
   private static final int USERS_AT_ONCE = 1_000;
@@ -52,7 +53,7 @@ public final class Announcements {
     Waits.result(CompletableFuture.allOf(applied), WAIT, "telling the gateways of a change");
   }
 
-  /** A member is gone, and with an owner perhaps somebody else owns the room. */
+  /** Publishes the removal of a member and, if the owner left, the change of owner. */
   public void removed(RoomId room, UserId user, Removed removed) {
     switch (removed) {
       case Removed.Left(Optional<UserId> newOwner) -> {
@@ -66,7 +67,7 @@ public final class Announcements {
     }
   }
 
-  /** New members of a room, in parts small enough to travel. */
+  /** Returns the changes that add users to a room, split into batches of bounded size. */
   public static List<RoomChange> added(Room room, List<UserId> users) {
     List<RoomChange> changes = new ArrayList<>();
     for (int from = 0; from < users.size(); from += USERS_AT_ONCE) {
@@ -76,7 +77,7 @@ public final class Announcements {
     return changes;
   }
 
-  /** Not waited for: a signal is of the moment. */
+  /** Publishes an ephemeral signal without waiting. */
   void signal(RoomSignal signal) {
     logIfLost(delivery.signal(signal));
   }

@@ -6,7 +6,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.util.List;
 
-/** Tells of somebody who came into rooms or left them: their own connections, and the others. */
+/** Publishes joins and leaves to the user's own connections and to the other room members. */
 public final class Arrivals {
 
   private final RoomStore rooms;

@@ -24,10 +24,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Editing, deleting and pinning, and what was changed since. */
+/** Edits, deletes and pins messages, and lists the changes since a revision. */
 public final class ChangeRoutes implements Routes {
 
-  /** One message. */
+  /** The path of a single message. */
   public static final String MESSAGE = "/rooms/:room_id/messages/:seq";
 
   private final ChangeStore store;
@@ -72,7 +72,10 @@ public final class ChangeRoutes implements Routes {
     }
   }
 
-  /** How long it may be, and whether there has to be any, depends on the message. */
+  /**
+   * Validates the characters only. The length limit, and whether empty content is allowed, depend
+   * on the message.
+   */
   private static String content(String text) {
     return switch (MessageText.check(null, text)) {
       case OK, TOO_LONG, EMPTY -> text;

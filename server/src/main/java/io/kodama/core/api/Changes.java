@@ -30,15 +30,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Has messages changed, and tells the gateways that they were. Changes of a room that are asked for
- * at the same time share a transaction and a signal: a thousand people may react to one
- * announcement. Any thread; blocks.
+ * Applies changes to messages and signals them to the gateways. Concurrent changes in a room share
+ * one transaction and one signal, because thousands of users may react to the same message.
+ * Thread-safe and blocking.
  */
 public final class Changes {
 
   private static final int AT_ONCE = 200;
 
-  /** So a busy room holds up only those in the same lane. */
+  /** A busy room delays only the rooms in the same lane. */
   private static final int LANES = 4;
 
   private static final Duration RETRY = Duration.ofSeconds(1);
@@ -68,8 +68,8 @@ public final class Changes {
   }
 
   /**
-   * Changes a message for a member of its room, and returns it as it is then. What is not granted
-   * is thrown.
+   * Applies a change on behalf of a room member and returns the updated message. Throws a {@link
+   * Problem} if the change is rejected.
    */
   public Message make(Membership member, long seq, Change change) {
     UserId user = member.userId();
@@ -84,7 +84,7 @@ public final class Changes {
         new Wanted(room.roomId(), seq, user, change, moderates, notBefore(change, now), now));
   }
 
-  /** Older messages cannot be edited any more. */
+  /** Returns the creation time of the oldest message that the change may apply to. */
   private Instant notBefore(Change change, Instant now) {
     Duration window = change instanceof Change.Edit ? rules.now().editWindow() : Duration.ZERO;
     return window.isZero() ? Instant.EPOCH : now.minus(window);

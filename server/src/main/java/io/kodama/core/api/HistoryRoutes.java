@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What was written, read in pages and one by one. */
+/** Reads message history, in pages or one message at a time. */
 public final class HistoryRoutes implements Routes {
 
   private final MessageStore messages;
@@ -45,8 +45,8 @@ public final class HistoryRoutes implements Routes {
   }
 
   /**
-   * @param rev where the room stood, in changes of messages
-   * @param hasBefore only of a page around a message, as is {@code hasAfter}
+   * @param rev the room's message revision at the time of the read
+   * @param hasBefore set only for a page around a message, like {@code hasAfter}
    */
   record History(
       List<Message> messages,
@@ -61,7 +61,7 @@ public final class HistoryRoutes implements Routes {
   }
 
   /**
-   * Where a page is taken from.
+   * The source of a page.
    *
    * @param selection null for all messages of the room
    */
@@ -108,7 +108,9 @@ public final class HistoryRoutes implements Routes {
     return inRoom ? new Selection.InRoom() : null;
   }
 
-  /** Since no seq is missing, the newest one says which there are. */
+  /**
+   * Checks that a message exists. Sequence numbers have no gaps, so the room's head is sufficient.
+   */
   private static void requireMessage(long seq, RoomHead known) {
     if (seq < 1 || seq > known.seq()) {
       throw Problem.notFound("message");
@@ -134,7 +136,7 @@ public final class HistoryRoutes implements Routes {
     return new History(fitting, hasMore, page.rev(), null, null);
   }
 
-  /** Half before a message, then it and what follows, as far as they are wanted. */
+  /** Returns half a page before the message, followed by the message and its successors. */
   private History pageAround(Source source, long seq, int limit) {
     requireMessage(seq, source.known());
     MessagePage before =

@@ -30,7 +30,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Live events from the backend of an application. All of a call go out, in their order, or none.
+ * Publishes live events from an application backend. A request publishes all of its events, in
+ * order, or none.
  */
 public final class LiveEventRoutes implements Routes {
 

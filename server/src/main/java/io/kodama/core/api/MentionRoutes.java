@@ -10,7 +10,7 @@ import io.kodama.core.store.ChangeStore;
 import io.kodama.core.store.postgres.MentionStore;
 import java.util.List;
 
-/** Where the caller is named. */
+/** Lists the messages that mention the caller. */
 public final class MentionRoutes implements Routes {
 
   private final MentionStore store;

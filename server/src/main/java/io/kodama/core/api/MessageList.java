@@ -10,12 +10,12 @@ import io.kodama.platform.db.Slice;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A page of messages of several rooms, as one person sees them. */
+/** A page of messages from several rooms, as seen by one user. */
 public record MessageList(
     List<Message> messages,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {
 
-  /** As much of a slice as fits into an answer. */
+  /** Returns as much of the slice as fits into a response. */
   public static MessageList of(Slice<Listed> slice, UserId reader, ChangeStore changes) {
     List<Listed> items = slice.items();
     List<Message> fitting =

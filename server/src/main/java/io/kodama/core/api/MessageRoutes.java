@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Sending. */
+/** Sends messages over HTTP. */
 public final class MessageRoutes implements Routes {
 
   private final Sending sending;

@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reactions to messages, and who they are of. */
+/** Adds and removes reactions, and lists the users who reacted. */
 public final class ReactionRoutes implements Routes {
 
   private static final String REACTIONS = ChangeRoutes.MESSAGE + "/reactions";
@@ -52,7 +52,7 @@ public final class ReactionRoutes implements Routes {
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
 
   /**
-   * @param userIds the last first
+   * @param userIds most recent first
    */
   record Reacted(String reaction, long count, List<UserId> userIds) {}
 
@@ -75,7 +75,7 @@ public final class ReactionRoutes implements Routes {
                         + " characters"));
   }
 
-  /** The first page of each reaction, or a page of the one that is named. */
+  /** Returns the first page of users for each reaction, or one page for the requested reaction. */
   private Answer list(Call call) {
     RoomId room = call.roomInPath();
     long seq = call.seqInPath();

@@ -19,7 +19,7 @@ import io.kodama.model.RoomId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How far the caller has read. */
+/** Updates the caller's read positions and unread mentions. */
 public final class ReadRoutes implements Routes {
 
   private static final int MAX_SEQS = 200;

@@ -10,9 +10,8 @@ import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 
 /**
- * Who may see and do what in a room. Whoever is not a member does not learn that it exists.
- * Channels are public: anyone may see that they are there and join; for everything else they are
- * not there either.
+ * Checks access to rooms. Non-members get 404, so they cannot learn that a room exists. Any user
+ * can find and join a channel, but all other operations on it also return 404 to non-members.
  */
 public final class RoomAccess {
 
@@ -22,12 +21,12 @@ public final class RoomAccess {
     this.rooms = rooms;
   }
 
-  /** A member's place; for anyone else the room is not there. */
+  /** Returns the user's membership, or throws 404. */
   public Membership member(RoomId room, UserId user) {
     return rooms.membership(room, user).orElseThrow(RoomAccess::absent);
   }
 
-  /** A member's place in a room whose members change: not a direct one. */
+  /** Returns the user's membership, and rejects direct rooms, whose members are fixed. */
   public Membership memberOfChanging(RoomId room, UserId user) {
     Membership place = member(room, user);
     if (place.room().type() == RoomType.DIRECT) {
@@ -36,7 +35,7 @@ public final class RoomAccess {
     return place;
   }
 
-  /** The place of somebody who administers the room; other members may not. */
+  /** Returns the membership of the owner or a room admin, and rejects other members. */
   public Membership administrator(RoomId room, UserId user) {
     Membership membership = memberOfChanging(room, user);
     if (membership.role() == Role.MEMBER) {
@@ -45,7 +44,7 @@ public final class RoomAccess {
     return membership;
   }
 
-  /** A channel, which anyone may see. */
+  /** Returns a channel, which is visible to all users. */
   public Room channel(RoomId room) {
     return rooms
         .find(room)

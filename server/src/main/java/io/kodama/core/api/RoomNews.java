@@ -14,11 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a room's members hear that somebody came or went. Whoever hears it may ask for the room anew,
- * so it must not become a storm: a room is told of at once, and what happens meanwhile together
- * after a pause that grows with its members, so that no more than a hundred of them are told each
- * second by this process. Rooms of more than 1,000 are not told; their members see it when they
- * next ask. Any thread.
+ * Notifies a room's members of joins and leaves. Each notified client may refetch the room, so
+ * notifications are debounced. The first change is published immediately. Later changes are
+ * coalesced during a pause proportional to the member count, so that this process notifies at most
+ * 100 members of a room per second. Rooms with more than 1,000 members are skipped, and their
+ * members see the change on the next fetch. Thread-safe.
  */
 public final class RoomNews {
 
@@ -32,10 +32,10 @@ public final class RoomNews {
   private final Executor virtualThreads;
   private final Pause pause;
 
-  /** Rooms told of lately, and whether something has happened since. */
+  /** Rooms that are in their pause, mapped to whether another change has occurred since. */
   private final ConcurrentMap<RoomId, Boolean> pausing = new ConcurrentHashMap<>();
 
-  /** Lets time pass. */
+  /** Sleeps; replaceable in tests. */
   public interface Pause {
     void last(Duration time) throws InterruptedException;
   }
@@ -51,7 +51,7 @@ public final class RoomNews {
     this.pause = pause;
   }
 
-  /** Somebody joined or left. */
+  /** Records that a user joined or left. */
   public void membersChanged(RoomId room) {
     if (pausing.put(room, true) == null) {
       virtualThreads.execute(() -> tell(room));
@@ -75,7 +75,7 @@ public final class RoomNews {
     }
   }
 
-  /** How many members were told. */
+  /** Publishes the room's current state and returns the number of members notified. */
   private int told(RoomId id) {
     Optional<Room> room = rooms.apply(id).filter(found -> found.membersCount() <= MOST_MEMBERS);
     room.ifPresent(found -> announcements.accept(new RoomChange.Updated(found)));

@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Rooms and users as members see them. */
+/** Builds the API representations of rooms and users. */
 public final class RoomViews {
 
   private final UserStore users;
@@ -49,12 +49,12 @@ public final class RoomViews {
   }
 
   /**
-   * A room in an answer.
+   * A room in a response.
    *
-   * @param role null for who is not a member of this channel
-   * @param archived whether it is only there to be read
-   * @param eventsFrom who publishes live events there
-   * @param peer the other one in a direct room
+   * @param role null if the caller is not a member of this channel
+   * @param archived whether the room is read-only
+   * @param eventsFrom who may publish live events
+   * @param peer the other member of a direct room
    * @param state null if the caller is not a member
    */
   public record RoomView(
@@ -95,10 +95,10 @@ public final class RoomViews {
   }
 
   /**
-   * A user as others see them.
+   * A user's public data.
    *
-   * @param former true for somebody who was removed; else null
-   * @param profile its fields are the user's
+   * @param former true for a deleted user, otherwise null
+   * @param profile serialized inline
    */
   public record UserView(
       UserId userId,
@@ -121,7 +121,7 @@ public final class RoomViews {
     }
   }
 
-  /** Users as others see them, in the order given. */
+  /** Returns the public data of users, in the given order. */
   public List<UserView> users(List<User> some) {
     Map<UserId, Profile> known = profiles.profiles(some.stream().map(User::userId).toList());
     return some.stream()
@@ -129,7 +129,10 @@ public final class RoomViews {
         .toList();
   }
 
-  /** A page of the caller's rooms; the peers of all direct ones are read at once. */
+  /**
+   * Returns views for a page of the caller's rooms. The peers of all direct rooms are loaded in one
+   * batch.
+   */
   public List<RoomView> page(UserId caller, List<RoomSummary> summaries) {
     List<UserId> peerIds =
         summaries.stream()
@@ -169,7 +172,7 @@ public final class RoomViews {
     return caller.mayRead() ? view : view.withoutMessages();
   }
 
-  /** One room, for a member. */
+  /** Returns a room as seen by a member. */
   public RoomView of(Membership place) {
     Room room = place.room();
     Message last = room.lastSeq() == 0 ? null : lastShown(room);
@@ -198,7 +201,7 @@ public final class RoomViews {
     return last.isEmpty() ? null : last.getFirst();
   }
 
-  /** One channel, for somebody who is not a member. */
+  /** Returns a channel as seen by a non-member. */
   public RoomView ofChannel(Room channel) {
     return view(channel, rooms.publishers(channel), null, 0, 0, null, null, null);
   }

@@ -20,7 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Has a message taken that came over HTTP, and waits until it can no longer be lost. */
+/** Submits a message from the HTTP API to the intake and waits until it is durable. */
 public final class Sending {
 
   private static final Duration RETRY = Duration.ofSeconds(1);
@@ -38,9 +38,9 @@ public final class Sending {
   }
 
   /**
-   * Answers when it was taken.
+   * Returns the time at which the message was accepted.
    *
-   * @throws Problem when it was not
+   * @throws Problem if it was not accepted
    */
   public Instant send(Submission submission, UserId author) {
     Outcome outcome =
@@ -73,7 +73,7 @@ public final class Sending {
     };
   }
 
-  /** The caller, whose place in a room the store knows. */
+  /** The caller as an author, whose membership is read from the store. */
   private final class Writer implements Author {
 
     private final UserId userId;

@@ -3,19 +3,24 @@ package io.kodama.core.api;
 import io.kodama.platform.operations.Samples;
 import java.time.Duration;
 
-/** What the process knows of itself, and is to know. Any thread; does not block. */
+/**
+ * Provides process information to the API and records its metrics. Thread-safe and non-blocking.
+ */
 public interface ServerFacts {
 
   String service();
 
   String version();
 
-  /** Open WebSocket connections of all gateways; those of other processes as of seconds ago. */
+  /**
+   * Returns the number of open WebSocket connections on all gateways. Counts from other processes
+   * can be a few seconds old.
+   */
   long connections();
 
-  /** What the whole system did of late. */
+  /** Returns recent system-wide metrics. */
   Samples samples();
 
-  /** A page of a room's history was found, which took so long. */
+  /** Records the time taken to read a page of history. */
   void historyRead(Duration took);
 }

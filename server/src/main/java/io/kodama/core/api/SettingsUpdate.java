@@ -85,7 +85,7 @@ public record SettingsUpdate(
     return Optional.ofNullable(value);
   }
 
-  /** What is chosen, as the wire spells it. */
+  /** Returns the JSON names of the settings that are present. */
   public static List<String> names(TeamChoices fixed) {
     List<String> names = new ArrayList<>();
     fixed.name().ifPresent(_ -> names.add("name"));

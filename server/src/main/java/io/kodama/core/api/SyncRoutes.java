@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How far a device has got. */
+/** Reads and advances a device's sync cursors. */
 public final class SyncRoutes implements Routes {
 
   private final CursorStore cursors;
@@ -35,10 +35,10 @@ public final class SyncRoutes implements Routes {
   record Positions(List<Position> rooms) {}
 
   /**
-   * Where a device stands in a room.
+   * A device's position in a room.
    *
-   * @param curMaxSeq what the device has acknowledged
-   * @param lastSeq what exists
+   * @param curMaxSeq the highest sequence number that the device has acknowledged
+   * @param lastSeq the room's latest sequence number
    */
   record Position(RoomId roomId, long curMaxSeq, long lastSeq) {}
 

@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The threads that the caller follows, and how far they are read. */
+/** Manages the threads that the caller follows and their read positions. */
 public final class ThreadRoutes implements Routes {
 
   private final ThreadStore store;

@@ -14,12 +14,17 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What one actor does at one moment, written by the transaction that does it. */
+/**
+ * Writes audit log entries for one actor and timestamp, in the transaction that makes the change.
+ */
 public final class AuditLog {
 
   private static final Sql ADD = Sql.of("audit", "add_entries");
 
-  /** These create a way to access the server, so they commit only if the actor still has one. */
+  /**
+   * These actions create a way to access the server, so they commit only if the actor's credential
+   * is still valid.
+   */
   private static final Set<Action> GRANTS_ACCESS =
       Set.of(
           Action.TOKEN_ISSUED,

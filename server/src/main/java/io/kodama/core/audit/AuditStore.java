@@ -14,14 +14,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What administrators did, who came and who was refused. What changes something is written by the
- * transaction that changes it, in the other stores; only what changes nothing is added here.
+ * The audit log of administrative actions, registrations and rejected sign-ins. The other stores
+ * audit a change in the transaction that makes it. Only events that change nothing are added here.
  */
 public final class AuditStore {
 
   private static final Sql ENTRIES = Sql.of("audit", "entries");
 
-  /** Before and after all entries. */
+  /** Time bounds that include all entries. */
   private static final Instant FIRST = Instant.EPOCH;
 
   private static final Instant LAST = Instant.parse("9999-01-01T00:00:00Z");
@@ -42,9 +42,9 @@ public final class AuditStore {
   }
 
   /**
-   * The newest first.
+   * Lists entries, newest first.
    *
-   * @throws UnknownCursorException when the cursor is none that an earlier page gave out
+   * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
   public Slice<Entry> page(Filter filter, @Nullable String cursor, int limit) {
     long before = Keyset.before(cursor);
@@ -81,12 +81,12 @@ public final class AuditStore {
   }
 
   /**
-   * What is wanted of the log.
+   * Selects audit log entries.
    *
-   * @param person what they did, and what was done to them; null for everybody
-   * @param action the wire's word; null for any
-   * @param since the first moment; null from the beginning
-   * @param until the first moment that is not wanted any more; null to the end
+   * @param person the user who is the actor or the target; null for all
+   * @param action the action's name in the API; null for all
+   * @param since the inclusive lower bound; null for none
+   * @param until the exclusive upper bound; null for none
    */
   public record Filter(
       @Nullable UserId person,
@@ -97,7 +97,7 @@ public final class AuditStore {
     public static final Filter ALL = new Filter(null, null, null, null);
   }
 
-  /** What was done; later versions may know more. */
+  /** The audited actions. Later releases may add more. */
   public enum Action {
     SETTINGS_CHANGED,
     INVITE_MADE,
@@ -151,9 +151,11 @@ public final class AuditStore {
   }
 
   /**
-   * @param action the wire's word
-   * @param target an id or a name; empty for the server itself
-   * @param detail for people to read
+   * An audit log entry.
+   *
+   * @param action the action's name in the API
+   * @param target an ID or a name; empty for the server itself
+   * @param detail human-readable text
    */
   public record Entry(
       long number,

@@ -22,18 +22,22 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Access tokens: JWTs signed with HS256 (RFC 7518, 3.2) that carry who the caller is, so that no
- * store is asked. The same processes sign and verify, so a pair of keys would protect nothing and
- * cost a hundred times as much at every call; a file that has one is still good, with ES256.
- * Claims: {@code sub} the user id, {@code device_id} when bound to a device, {@code sid} the
- * session it belongs to or else {@code cred} the encoded {@link Credential}, {@code admin} and
- * {@code bot} (a bot's rights) as they were then, {@code iat}, {@code exp}. Thread-safe; a
- * verification takes some microseconds and blocks for nothing, but for the token of a bot, whom the
- * store knows.
+ * Issues and verifies access tokens: JWTs signed with HS256 (RFC 7518, 3.2) that identify the
+ * caller without a database query. The same processes sign and verify, so a key pair would add no
+ * protection and cost a hundred times more per request. A key file with a key pair is still
+ * supported, with ES256.
+ *
+ * <p>Claims: {@code sub} is the user id; {@code device_id} is present if the token is bound to a
+ * device; {@code sid} is its session, or else {@code cred} is the encoded {@link Credential};
+ * {@code admin} and {@code bot} (a bot's rights) are as of issuance; {@code iat} and {@code exp}
+ * are standard.
+ *
+ * <p>Thread-safe. Verification takes microseconds and does not block, except for bot tokens, which
+ * are looked up in the store.
  */
 public final class AccessTokens {
 
-  /** Longest text that is looked at; a token of ours has about 300 characters. */
+  /** Longer input is rejected without parsing. A valid token has about 300 characters. */
   private static final int MAX_CHARS = 2048;
 
   private static final String DEVICE = "device_id";
@@ -71,16 +75,16 @@ public final class AccessTokens {
   }
 
   /**
-   * A token that came of no sign-in, and lasts until it expires.
+   * Issues a token that belongs to no session and is valid until it expires.
    *
-   * @param device null for a token that is good for any device
-   * @param ttl how long it is good, from now; whole seconds
+   * @param device null for a token that is valid on any device
+   * @param ttl the lifetime, in whole seconds
    */
   public String issue(UserId user, @Nullable DeviceId device, boolean admin, Duration ttl) {
     return issue(user, device, 0, admin, ttl);
   }
 
-  /** A token that ends with its sign-in. */
+  /** Issues a token that is revoked with its session. */
   public String issue(
       UserId user, @Nullable DeviceId device, long signInId, boolean admin, Duration ttl) {
     JWTClaimsSet.Builder claims = claims(user, admin, ttl);
@@ -93,7 +97,7 @@ public final class AccessTokens {
     return signatures.sign(claims.build());
   }
 
-  /** A token that an administrator or an API key requested for a user. */
+  /** Issues a token that an administrator or an API key requested for a user. */
   public String issue(Standing user, Credential credential, Duration ttl) {
     JWTClaimsSet.Builder claims =
         claims(user.userId(), user.admin(), ttl).claim(CREDENTIAL, credential.encode());
@@ -112,7 +116,7 @@ public final class AccessTokens {
         .expirationTime(Date.from(now.plus(ttl)));
   }
 
-  /** Whose token this is. Never throws for what a caller sends. */
+  /** Verifies a token. Never throws for invalid input. */
   public Verified verify(String token) {
     if (token.length() > MAX_CHARS) {
       return new Verified.Invalid(Reason.MALFORMED);
@@ -186,23 +190,26 @@ public final class AccessTokens {
     revocations.refresh();
   }
 
-  /** Whether a user still has a right that they came with; a bot's can be taken away. Cheap. */
+  /**
+   * Returns whether a user still has a right. A bot's rights can be revoked. Does not query the
+   * database.
+   */
   public boolean keeps(UserId user, Right right) {
     Standing standing = revocations.standing(user);
     return standing == null || standing.rights().contains(right);
   }
 
-  /** For who is on the way in; signed with the same keys. */
+  /** Returns an issuer of sign-in tickets that uses the same keys. */
   public Tickets tickets(TokenStore store) {
     return new Tickets(keys, store, clock);
   }
 
-  /** Hears of every user whose tokens are good no more; on any thread, and must not block. */
+  /** Registers a listener for deactivated users. It is called on any thread and must not block. */
   public void onDeactivated(Consumer<UserId> listener) {
     revocations.onDeactivated(listener);
   }
 
-  /** Why a token is not good. */
+  /** Why a token is invalid. */
   public enum Reason {
     MALFORMED,
     BAD_SIGNATURE,
@@ -210,12 +217,12 @@ public final class AccessTokens {
     REVOKED
   }
 
-  /** What a token says. */
+  /** The result of verifying a token. */
   public sealed interface Verified {
 
     /**
-     * @param deviceId null when the token is good for any device
-     * @param botRights what a bot may do; null for a person
+     * @param deviceId null if the token is valid on any device
+     * @param botRights the bot's rights, or null for a human user
      */
     record Valid(
         UserId userId,
@@ -226,7 +233,7 @@ public final class AccessTokens {
         @Nullable Set<Right> botRights)
         implements Verified {
 
-      /** Whether a person may do it, or a bot that has the right. */
+      /** Returns true for a human user, or for a bot that has the right. */
       public boolean may(Right right) {
         return botRights == null || botRights.contains(right);
       }

@@ -5,7 +5,7 @@ import java.text.Normalizer;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What user names, display names and passwords may look like. The one owner of these rules. */
+/** The single definition of valid usernames, display names, email addresses and passwords. */
 public final class AccountRules {
 
   /** In code points. */
@@ -20,7 +20,7 @@ public final class AccountRules {
   /** In code points. */
   public static final int MAX_PASSWORD = 256;
 
-  /** What mail servers take (RFC 5321, 4.5.3.1.3). */
+  /** The limit of RFC 5321, 4.5.3.1.3. */
   private static final int MAX_EMAIL = 254;
 
   private static final Pattern EMAIL =
@@ -29,9 +29,9 @@ public final class AccountRules {
   private AccountRules() {}
 
   /**
-   * A user name as it is kept: in Unicode normal form NFKC, so that one name has one spelling. It
-   * has 1 to 64 letters or digits of any script, combining marks, and {@code . _ -}, and begins
-   * with a letter or digit. Nothing when it is not one.
+   * Returns the username in NFKC, so that each name has one spelling, or empty if it is invalid. A
+   * username has 1 to 64 letters or digits of any script, combining marks and {@code . _ -}, and
+   * starts with a letter or digit.
    */
   public static Optional<String> username(String text) {
     if (text.length() > 4 * MAX_USERNAME) {
@@ -46,14 +46,15 @@ public final class AccountRules {
     return wellFormed ? Optional.of(name) : Optional.empty();
   }
 
-  /** The same for somebody new, whose name has to show something: there are invisible letters. */
+  /** Validates a new username, which must also be visible. Some Unicode letters are not. */
   public static Optional<String> newUsername(String text) {
     return username(text).filter(name -> !VisibleText.isBlank(name));
   }
 
   /**
-   * A display name as it is kept: see {@link VisibleText#name}; 1 to 64 code points, none of them a
-   * control character or a lone surrogate, and something to be seen. Nothing when it is not one.
+   * Returns the normalized display name (see {@link VisibleText#name}), or empty if it is invalid.
+   * It must have 1 to 64 code points, no control characters or unpaired surrogates, and at least
+   * one visible character.
    */
   public static Optional<String> displayName(String text) {
     String name = VisibleText.name(text);
@@ -65,8 +66,8 @@ public final class AccountRules {
   }
 
   /**
-   * An e-mail address as it is kept: in narrow letters, without white space around it. Only its
-   * form is looked at, and that generously: whether it takes mail is seen when some is sent.
+   * Returns the email address in NFKC without surrounding whitespace, or empty if it is invalid.
+   * Only the syntax is checked, and leniently. Deliverability is known only after sending.
    */
   public static Optional<String> email(String text) {
     if (text.length() > 4 * MAX_EMAIL) {
@@ -78,7 +79,7 @@ public final class AccountRules {
         : Optional.empty();
   }
 
-  /** Whether this may be a password: 8 to 256 code points in the form in which it is compared. */
+  /** Returns whether the text has 8 to 256 code points after password normalization. */
   public static boolean isPassword(String text) {
     String password = OpaqueString.of(text);
     int length = password.codePointCount(0, password.length());

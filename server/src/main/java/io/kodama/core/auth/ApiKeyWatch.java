@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the log of a server tell of API keys that were made and revoked. That is done by a command,
- * in a process of its own, so the server has to look. One virtual thread.
+ * Logs the creation and revocation of API keys. A command makes these changes in a separate
+ * process, so the server polls for them on one virtual thread.
  */
 public final class ApiKeyWatch implements AutoCloseable {
 
@@ -27,7 +27,7 @@ public final class ApiKeyWatch implements AutoCloseable {
     this.store = store;
   }
 
-  /** Begins to look; what there is by then is not news. */
+  /** Starts polling. Keys that already exist are not logged. */
   public void start() {
     looking.start();
   }
@@ -37,7 +37,7 @@ public final class ApiKeyWatch implements AutoCloseable {
     looking.close();
   }
 
-  /** Tells what has changed since the last look; by one thread at a time. */
+  /** Logs the changes since the previous poll. Must not be called concurrently. */
   public void look() {
     Set<String> now =
         store.apiKeys().stream()

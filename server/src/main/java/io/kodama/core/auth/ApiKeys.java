@@ -16,13 +16,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
- * API keys of applications that embed chat. Only their hashes are kept. Thread-safe; blocks on the
- * store, at most once in two seconds for each key, so a revocation is in effect everywhere within
- * two seconds.
+ * Manages the API keys of applications that embed chat. Only hashes are stored. Thread-safe. Blocks
+ * on the store at most once every two seconds per key, so a revocation takes effect on all nodes
+ * within two seconds.
  */
 public final class ApiKeys {
 
-  /** The name under which the key that was given by configuration appears. */
+  /** The name shown for the key that is set in the configuration. */
   public static final String CONFIGURED_NAME = "configured";
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
@@ -41,7 +41,7 @@ public final class ApiKeys {
     this.clock = clock;
   }
 
-  /** The live key that this is, or nothing. */
+  /** Returns the active key that matches, or empty. */
   public Optional<Holder> verify(String key) {
     TokenHash hash = Secrets.hash(key);
     if (configured.isPresent()
@@ -74,12 +74,12 @@ public final class ApiKeys {
    */
   public record Holder(long id, String name, Set<Right> rights) {}
 
-  /** Makes a key that may do everything. Its text is in the answer and nowhere else. */
+  /** Creates a key with all rights. The key is returned only here. */
   public Creation create(String name) {
     return create(name, EnumSet.allOf(Right.class));
   }
 
-  /** Makes a key with some rights. */
+  /** Creates a key with the given rights. */
   public Creation create(String name, Set<Right> rights) {
     if (!NAME.matcher(name).matches() || name.equals(CONFIGURED_NAME)) {
       return new Creation.BadName();
@@ -99,29 +99,32 @@ public final class ApiKeys {
     return store.apiKeys();
   }
 
-  /** Revokes the live key of this name; false when there is none. */
+  /** Revokes the active key with this name. Returns false if there is none. */
   public boolean revoke(String name) {
     boolean revoked = store.revokeApiKey(name, clock.instant());
     known.clear();
     return revoked;
   }
 
-  /** What came of {@link #create}. */
+  /** The result of {@link #create}. */
   public sealed interface Creation {
 
     record Created(String key) implements Creation {
 
-      /** Without the key. */
+      /** Omits the key. */
       @Override
       public String toString() {
         return "Created[]";
       }
     }
 
-    /** A live key has this name. */
+    /** An active key already has this name. */
     record NameTaken() implements Creation {}
 
-    /** A name is 1 to 64 of {@code A-Z a-z 0-9 . _ -}, and not {@link #CONFIGURED_NAME}. */
+    /**
+     * A name must have 1 to 64 characters from {@code A-Z a-z 0-9 . _ -} and must not be {@link
+     * #CONFIGURED_NAME}.
+     */
     record BadName() implements Creation {}
   }
 

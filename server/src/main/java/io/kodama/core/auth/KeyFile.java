@@ -14,8 +14,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * How the file of signing keys is written: whole or not at all, for whom it was before, whoever
- * writes it; a new one for the owner of its folder alone.
+ * Writes the signing key file atomically. An existing file keeps its owner and permissions,
+ * whichever user writes it. A new file is readable only by the owner of its folder.
  */
 final class KeyFile {
 
@@ -25,9 +25,9 @@ final class KeyFile {
   private KeyFile() {}
 
   /**
-   * Writes a file beside the one that is meant, ready to take its place.
+   * Writes a temporary file next to the target, ready to replace it.
    *
-   * @throws IOException when it cannot be written, or not for the owner that it needs
+   * @throws IOException if it cannot be written or given the required owner
    */
   static Path draft(Path file, List<JWK> keys) throws IOException {
     Path folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
@@ -49,7 +49,9 @@ final class KeyFile {
     }
   }
 
-  /** Whoever reads it meanwhile finds it as it was or as it is then. */
+  /**
+   * Replaces the file atomically, so that a concurrent reader sees either the old or the new keys.
+   */
   static void replace(Path file, List<JWK> keys) throws IOException {
     Path itself = Files.exists(file) ? file.toRealPath() : file;
     Files.move(

@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Replaces a signing key while everybody stays signed in. Three steps, since processes read the
- * file when they start and not all at once: each must know a key before the first one signs with
- * it, and must know the old one until its last token has expired.
+ * Rotates a signing key without invalidating sessions. It takes three steps, because processes read
+ * the file only at startup and do not restart together. Every process must know a key before any
+ * signs with it, and must keep the old key until its last token has expired.
  */
 public enum KeyRotation {
-  /** A new key, which verifies and does not sign yet; in a new file it signs. */
+  /** Adds a key that only verifies. In a new file, it also signs. */
   ADD {
     @Override
     List<JWK> apply(List<JWK> keys) {
@@ -22,7 +22,7 @@ public enum KeyRotation {
       return with;
     }
   },
-  /** The newest key signs. */
+  /** Makes the newest key the signing key. */
   USE {
     @Override
     List<JWK> apply(List<JWK> keys) {
@@ -31,7 +31,7 @@ public enum KeyRotation {
       return with;
     }
   },
-  /** Only the key that signs is left. */
+  /** Removes all keys except the signing key. */
   RETIRE {
     @Override
     List<JWK> apply(List<JWK> keys) {
@@ -42,11 +42,10 @@ public enum KeyRotation {
   abstract List<JWK> apply(List<JWK> keys);
 
   /**
-   * Changes a file of keys, which stays its owner's; whoever reads it meanwhile finds it as it was
-   * or as it is then.
+   * Applies this step to a key file atomically, preserving its owner.
    *
-   * @return how many keys there are now
-   * @throws IOException when it cannot be read or written, or holds something else
+   * @return the number of keys now in the file
+   * @throws IOException if it cannot be read or written, or is not a key file
    */
   public int in(Path file) throws IOException {
     List<JWK> before =

@@ -4,10 +4,9 @@ import io.kodama.model.Normalization;
 import java.text.Normalizer;
 
 /**
- * The form in which passwords are compared, so that one typed on another keyboard is the same:
- * OpaqueString of RFC 8265, 4.2. Every space is an ordinary one, and a letter with its mark is one
- * character where there is one (NFC). Width and case make a difference. Unlike there, no character
- * is refused.
+ * Normalizes passwords so that input from different keyboards compares equal, following the
+ * OpaqueString profile of RFC 8265, 4.2. All spaces become ASCII spaces, and the text is converted
+ * to NFC. Width and case remain significant. Unlike the RFC, no character is rejected.
  */
 public final class OpaqueString {
 

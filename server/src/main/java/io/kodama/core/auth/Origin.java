@@ -4,11 +4,11 @@ import io.kodama.model.DeviceId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where somebody signs in from.
+ * The device and network from which a user signs in.
  *
- * @param device null to have one named
- * @param client what the client says it is; cut at 200 characters
- * @param network the address, as limits count it
+ * @param device null to generate a device id
+ * @param client the user agent, truncated to 200 characters
+ * @param network the network address as used for rate limits
  */
 public record Origin(@Nullable DeviceId device, String client, String network) {
 

@@ -36,7 +36,7 @@ public final class Revocations implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Revocations.class);
   private static final Duration PERIOD = Duration.ofMillis(500);
 
-  /** More than servers' clocks differ. */
+  /** Exceeds the clock skew between servers. */
   private static final Duration OVERLAP = Duration.ofMinutes(2);
 
   /** A file link outlives the access token that requested it by up to this time. */
@@ -55,7 +55,7 @@ public final class Revocations implements AutoCloseable {
   private volatile @Nullable PeriodicTask polling;
 
   /**
-   * @param tokenLife how long an access token of a sign-in is good
+   * @param tokenLife the lifetime of a session's access token
    */
   public Revocations(Duration tokenLife, InstantSource clock) {
     this.retention = tokenLife.compareTo(LINK_LIFE) > 0 ? tokenLife : LINK_LIFE;
@@ -77,14 +77,14 @@ public final class Revocations implements AutoCloseable {
     return shutOut.contains(user);
   }
 
-  /** What a user may do, where that has changed since they came; null where it never has. */
+  /** Returns the user's account status, or null if it has never changed. */
   @Nullable Standing standing(UserId user) {
     return standings.get(user);
   }
 
   /**
-   * Holds from now on, here; elsewhere as soon as the others look. What was looked up a moment ago
-   * does not displace what came since.
+   * Applies a status in this process immediately. Other processes apply it at their next poll. A
+   * stale status never replaces a newer one.
    */
   public void changed(Standing standing) {
     Standing before = standings.get(standing.userId());
@@ -98,12 +98,14 @@ public final class Revocations implements AutoCloseable {
     }
   }
 
-  /** Hears of everybody who is deactivated from now on; on any thread, and must not block. */
+  /**
+   * Registers a listener for future deactivations. It is called on any thread and must not block.
+   */
   void onDeactivated(Consumer<UserId> listener) {
     listeners.add(listener);
   }
 
-  /** Has no token of these users be good from now on, in the place of those named before. */
+  /** Rejects all tokens of these users, replacing the previous set. */
   public void shutOut(Collection<UserId> users) {
     shutOut = Set.copyOf(users);
   }
@@ -119,7 +121,7 @@ public final class Revocations implements AutoCloseable {
   }
 
   /**
-   * Polls now, so that a revocation is in effect in this process before its request is answered.
+   * Polls now, so that a revocation is in effect in this process before its request completes.
    * Blocks. If the database is unavailable, the next periodic poll finds the revocation.
    */
   public void refresh() {

@@ -11,13 +11,13 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Random secrets, most of 256 bits, and the hash under which they are kept. With that much
- * randomness a plain SHA-256 is enough; salt and stretching are for what people make up.
- * Thread-safe.
+ * Generates random secrets, mostly of 256 bits, and the hashes under which they are stored. With
+ * this much entropy plain SHA-256 is sufficient. Salting and stretching are needed only for
+ * user-chosen passwords. Thread-safe.
  */
 public final class Secrets {
 
-  /** What an API key begins with, so that it is told from an access token at a glance. */
+  /** The prefix that distinguishes an API key from an access token. */
   public static final String API_KEY_PREFIX = "kdm_";
 
   private static final String REFRESH_PREFIX = "kdr_";
@@ -37,16 +37,16 @@ public final class Secrets {
   }
 
   /**
-   * A code that people pass on in links, by 160 random bits. Small letters and digits only: nothing
-   * that a program takes for the end of a link.
+   * Returns a 160-bit code for use in links. It has only lowercase letters and digits, so link
+   * detection does not cut it off.
    */
   public String newCode() {
     return new BigInteger(CODE_BITS, random).toString(Character.MAX_RADIX);
   }
 
   /**
-   * A code that people write down and type, by 120 random bits, such as {@code 4bxp-0k3w-…}.
-   * Letters that look like digits are left out.
+   * Returns a 120-bit code for manual entry, such as {@code 4bxp-0k3w-…}. Letters that resemble
+   * digits are excluded.
    */
   public String newRecoveryCode() {
     return random
@@ -56,7 +56,7 @@ public final class Secrets {
         .replaceAll("(.{4})(?!$)", "$1-");
   }
 
-  /** What somebody meant who typed such a code. */
+  /** Normalizes a typed recovery code. */
   public static String recoveryCode(String typed) {
     return typed
         .replaceAll("[\\s-]", "")

@@ -19,8 +19,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Signs claims with the installation's keys and knows them again. Each kind of token has a type of
- * its own in its header (RFC 8725, 3.11), so that none can pass for another. Thread-safe.
+ * Signs and verifies JWTs with the installation's keys. Each kind of token has a distinct type
+ * header (RFC 8725, 3.11), so that one cannot be used as another. Thread-safe.
  */
 final class Signatures {
 
@@ -47,7 +47,7 @@ final class Signatures {
     this.checks = Map.copyOf(byId);
   }
 
-  /** What a token of a key must be signed with, and nothing else, whatever it says. */
+  /** The only algorithm accepted for a key, regardless of the token's header, and its verifier. */
   private record Check(JWSAlgorithm algorithm, JWSVerifier verifier) {}
 
   private static JWSAlgorithm algorithm(JWK key) {
@@ -71,10 +71,10 @@ final class Signatures {
   }
 
   /**
-   * What a token says that was signed here.
+   * Verifies a token and returns its claims.
    *
-   * @throws JOSEException when it was not, or is of another type
-   * @throws ParseException when it is no token at all
+   * @throws JOSEException if the signature or the type is wrong
+   * @throws ParseException if the text is not a JWT
    */
   JWTClaimsSet verify(String token) throws JOSEException, ParseException {
     SignedJWT jwt = SignedJWT.parse(token);

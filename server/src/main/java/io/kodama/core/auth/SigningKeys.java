@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The keys of access tokens: a JWK set (RFC 7517) of secret keys in a file that only its owner may
- * read. The first key signs, all verify; see {@link KeyRotation}.
+ * The keys for access tokens: a JWK set (RFC 7517) of secret keys, in a file that only its owner
+ * can read. The first key signs and all keys verify; see {@link KeyRotation}.
  *
- * @param keys at least one, each with its own {@code kid}
+ * @param keys at least one, each with a unique {@code kid}
  */
 public record SigningKeys(List<JWK> keys) {
 
@@ -35,11 +35,11 @@ public record SigningKeys(List<JWK> keys) {
   }
 
   /**
-   * Reads the file, after making it with one new key when there is none. Several processes may
-   * start at once: all end up with the same key, because a complete file is linked into place and
-   * only one link can be the first.
+   * Loads the file, first creating it with a new key if it does not exist. Processes that start
+   * concurrently all get the same key, because a complete file is hard-linked into place and only
+   * one link can succeed.
    *
-   * @throws IOException when the file cannot be made or read, or holds something else
+   * @throws IOException if the file cannot be created or read, or is not a key file
    */
   public static SigningKeys loadOrCreate(Path file) throws IOException {
     if (!Files.exists(file)) {
@@ -56,7 +56,7 @@ public record SigningKeys(List<JWK> keys) {
     }
   }
 
-  /** One new key that is kept nowhere. */
+  /** Returns a new key that is not persisted. */
   public static SigningKeys ephemeral() {
     return new SigningKeys(List.of(newKey()));
   }
@@ -65,7 +65,7 @@ public record SigningKeys(List<JWK> keys) {
     return keys.getFirst();
   }
 
-  /** Without the keys. */
+  /** Omits the key material. */
   @Override
   public String toString() {
     return "SigningKeys[" + keys.stream().map(JWK::getKeyID).toList() + "]";
@@ -98,7 +98,7 @@ public record SigningKeys(List<JWK> keys) {
     try {
       Files.createLink(file, draft);
     } catch (FileAlreadyExistsException e) {
-      // Another process was first; its key is as good and is what everybody uses.
+      // Another process created the file first, so its key is used.
       if (!Files.isRegularFile(file)) {
         throw e;
       }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * What holds for everybody on this server: what its files and environment say, else what
- * administrators chose, else the default. Thread-safe; blocks.
+ * Resolves the server-wide settings. Configuration files and the environment take precedence over
+ * administrators' choices, which take precedence over the defaults. Thread-safe and blocking.
  */
 public final class TeamRules {
 
@@ -20,7 +20,7 @@ public final class TeamRules {
   private final List<Runnable> told = new CopyOnWriteArrayList<>();
 
   /**
-   * @param fixed what files and environment say
+   * @param fixed the values from configuration files and the environment
    */
   public TeamRules(SettingsStore store, TeamChoices fixed, InstantSource clock) {
     this.store = store;
@@ -32,20 +32,26 @@ public final class TeamRules {
     return TeamConfig.DEFAULT.with(fixed.or(store.read()));
   }
 
-  /** What administrators cannot change, because files or environment say it. */
+  /**
+   * Returns the settings that configuration files or the environment set, which administrators
+   * cannot change.
+   */
   public TeamChoices fixed() {
     return fixed;
   }
 
-  /** Chooses what is not empty. What is fixed holds all the same, until it is not any more. */
+  /**
+   * Stores the settings that are present. Fixed settings still take precedence for as long as they
+   * are configured.
+   */
   public void change(TeamChoices choices, Actor by) {
     store.change(choices, by, clock.instant());
     told.forEach(Runnable::run);
   }
 
   /**
-   * Tells of each change that is made here, before who makes it has an answer and on their thread.
-   * Of what other processes change nothing is heard.
+   * Registers a listener for changes made in this process. It runs on the changing thread, before
+   * the change returns. Changes in other processes are not reported.
    */
   public void whenChanged(Runnable listener) {
     told.add(listener);

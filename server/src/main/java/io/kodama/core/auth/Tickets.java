@@ -16,14 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What this server noted about somebody who is on the way in, signed and given to their browser to
- * bring back: however many begin to sign in, the server keeps nothing. A ticket is good for some
- * minutes, for one purpose, and once. A ticket with an owner also ends when that user's credentials
- * are revoked. Thread-safe; {@link #spend} and tickets with an owner block on the database.
+ * Signed state of a sign-in in progress, which the browser holds and returns, so that the server
+ * stores nothing for unfinished sign-ins. A ticket is valid for a few minutes, for one purpose and
+ * for one use. A ticket with an owner is also revoked with that user's credentials. Thread-safe;
+ * {@link #spend} and tickets with an owner block on the database.
  */
 public final class Tickets {
 
-  /** How long somebody may take for a step, with a page of somebody else in between. */
+  /** The time allowed for one step, including a visit to a third-party page. */
   public static final Duration LIFETIME = Duration.ofMinutes(10);
 
   private static final JOSEObjectType TYPE = new JOSEObjectType("kodama-ticket+jwt");
@@ -43,27 +43,28 @@ public final class Tickets {
     this.clock = clock;
   }
 
-  /** What a ticket is for; none can be used for anything else. */
+  /** The only purpose for which a ticket is valid. */
   public enum Purpose {
-    /** To come back from a company's provider. */
+    /** Returning from an identity provider. */
     PROVIDER,
-    /** To act as whom a provider said somebody is. */
+    /** Proving an identity asserted by an identity provider. */
     IDENTITY,
-    /** To go on after the password. */
+    /** Continuing with a two-factor code after the password. */
     SECOND_STEP,
-    /** To set an app up for that. */
+    /** Enrolling an authenticator app. */
     SETUP,
-    /** To sign in with a passkey. */
+    /** Signing in with a passkey. */
     PASSKEY,
-    /** To make one. */
+    /** Adding a passkey. */
     NEW_PASSKEY,
-    /** To make one, and an account with it. */
+    /** Registering an account with a passkey. */
     FIRST_PASSKEY
   }
 
   /**
-   * @param claims texts, numbers, booleans and lists of them; whoever holds the ticket can read
-   *     them
+   * Issues a ticket.
+   *
+   * @param claims strings, numbers, booleans and lists of them; readable by the ticket's holder
    */
   public String issue(Purpose purpose, Map<String, ?> claims) {
     Instant now = clock.instant();
@@ -76,12 +77,12 @@ public final class Tickets {
     return signatures.sign(all.build());
   }
 
-  /** Issues a ticket that ends when the owner's credentials are revoked. */
+  /** Issues a ticket that is revoked with the owner's credentials. */
   public String issue(Purpose purpose, Map<String, ?> claims, UserId owner) {
     return issue(purpose, claims, owner, store.epochOf(owner));
   }
 
-  /** The same with the credential epoch in which the owner was authenticated. */
+  /** Issues an owned ticket with the credential epoch in which the owner was authenticated. */
   public String issue(Purpose purpose, Map<String, ?> claims, UserId owner, long epoch) {
     Map<String, Object> owned = new HashMap<>(claims);
     owned.put(OWNER, owner.toString());
@@ -99,7 +100,7 @@ public final class Tickets {
         && store.epochOf(UserId.parse(owner).orElseThrow()) > epoch(claims);
   }
 
-  /** What a good ticket says. Never throws for what a caller sends. */
+  /** Returns the claims of a valid ticket. Never throws for invalid input. */
   public Optional<Map<String, Object>> read(Purpose purpose, String ticket) {
     if (ticket.length() > MAX_CHARS) {
       return Optional.empty();
@@ -119,15 +120,15 @@ public final class Tickets {
   }
 
   /**
-   * Something that only who holds the ticket can know, and that tells nothing of it.
+   * Derives a value that only the ticket's holder can compute and that does not reveal the ticket.
    *
-   * @param what a word for each use
+   * @param what a distinct label for each use
    */
   public static String derived(String ticket, String what) {
     return Secrets.hash(what + ":" + ticket).value();
   }
 
-  /** Uses a good ticket up; false when it was before. */
+  /** Consumes a valid ticket. Returns false if it was already used. */
   public boolean spend(String ticket) {
     TokenHash hash = Secrets.hash(ticket);
     return store.spend(hash, clock.instant().plus(LIFETIME));

@@ -6,17 +6,18 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Highest random weight hashing: each partition goes to the worker that ranks highest for it, so
- * that a worker that comes or goes moves its own share only. To even out small numbers, a worker
- * that has its fair share gives way to the next in rank. Source: Thaler and Ravishankar, "A
- * Name-Based Mapping Scheme for Rendezvous", 1996.
+ * Rendezvous (highest random weight) hashing. Each partition is assigned to the worker that ranks
+ * highest for it, so a worker that joins or leaves moves only its own share. To balance small
+ * numbers, a worker that already has its fair share yields to the next in rank. Source: Thaler and
+ * Ravishankar, "A Name-Based Mapping Scheme for Rendezvous", 1996.
  */
 public final class Rendezvous {
 
   private Rendezvous() {}
 
   /**
-   * The partitions of one worker; every worker that sees the same list comes to the same division.
+   * Returns the partitions of one worker. All workers with the same list compute the same
+   * assignment.
    */
   public static Set<Integer> share(String worker, List<String> workers, int partitions) {
     Set<Integer> mine = new TreeSet<>();

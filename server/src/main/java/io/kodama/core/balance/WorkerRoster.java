@@ -3,26 +3,26 @@ package io.kodama.core.balance;
 import java.util.List;
 import java.util.Optional;
 
-/** Who works. Any thread; no call blocks but {@link #close}. */
+/** Tracks the live workers. Thread-safe; only {@link #close} blocks. */
 public interface WorkerRoster extends AutoCloseable {
 
-  /** This worker, unique to each start. */
+  /** Returns this worker's id, which is unique per start. */
   String workerId();
 
-  /** Starts to say that this worker lives. Called once. */
+  /** Starts sending heartbeats. Call once. */
   void join();
 
   /**
-   * The workers that live as far as is known, this one among them, in no particular order; empty
-   * when it was never known. The last known stay when they can no longer be asked for.
+   * Returns the workers known to be live, including this one, in no particular order. Empty if the
+   * list was never loaded. The last known list is kept while the backend is unavailable.
    */
   Optional<List<String>> live();
 
   boolean isReady();
 
   /**
-   * Says that this worker goes, so that others need not wait for its silence. Blocks for two
-   * seconds at most; idempotent.
+   * Deregisters this worker, so that others need not wait for a timeout. Blocks for at most two
+   * seconds; idempotent.
    */
   @Override
   void close();

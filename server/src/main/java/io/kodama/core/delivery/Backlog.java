@@ -13,13 +13,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hints on their way to a receiver: a queue, bounded in bytes, and the thread that empties it. When
- * it is full, which takes a receiver that stands still, hints are dropped and the receiver is told
- * to reconcile once it has caught up. Any thread; never blocks.
+ * A queue of delivery hints for one receiver, bounded in bytes, with the thread that drains it. The
+ * queue fills only if the receiver stalls. Hints are then dropped, and the receiver is notified to
+ * reconcile once it has caught up. Thread-safe and non-blocking.
  *
- * <p>{@link Receiver#onPossibleLoss} is called once for all losses noted before the call: when the
- * queue is empty, or after {@link #LOSS_PATIENCE} if it never is, and at most once in {@link
- * #LOSS_PAUSE}, as it costs the store a comparison of everything.
+ * <p>{@link Receiver#onPossibleLoss} is called once for all losses recorded before the call: when
+ * the queue is empty, or after {@link #LOSS_PATIENCE} if it never is. It is called at most once per
+ * {@link #LOSS_PAUSE}, because it causes a full comparison with the store.
  */
 public final class Backlog implements AutoCloseable {
 
@@ -27,13 +27,13 @@ public final class Backlog implements AutoCloseable {
   private static final Duration LOSS_PATIENCE = Duration.ofSeconds(2);
   private static final Duration LOSS_PAUSE = Duration.ofSeconds(1);
 
-  /** Something for the receiver to hear. */
+  /** A pending call to the receiver. */
   public interface Hint {
 
-    /** Calls the receiver; on the backlog's thread. What it throws counts as a possible loss. */
+    /** Calls the receiver on the queue's thread. An exception counts as a possible loss. */
     void tell(Receiver receiver);
 
-    /** The backlog was closed before the receiver could be told. */
+    /** Called if the queue was closed before the hint was delivered. */
     default void dropped() {}
   }
 
@@ -48,7 +48,7 @@ public final class Backlog implements AutoCloseable {
   private final Deque<Waiting> queue = new ArrayDeque<>();
   private long queuedBytes;
 
-  /** Whether the receiver is being called. */
+  /** Whether a call to the receiver is in progress. */
   private boolean telling;
 
   private boolean lossOwed;
@@ -63,7 +63,7 @@ public final class Backlog implements AutoCloseable {
     this.lossToldNanos = nanoTime.getAsLong() - LOSS_PAUSE.toNanos();
   }
 
-  /** Starts the thread. */
+  /** Creates a queue and starts its thread. */
   public static Backlog start(Receiver receiver, long maxBytes, LongSupplier nanoTime) {
     Backlog backlog = new Backlog(receiver, maxBytes, nanoTime);
     Thread.ofPlatform().name("delivery").daemon().start(backlog::run);
@@ -73,9 +73,9 @@ public final class Backlog implements AutoCloseable {
   /**
    * Appends a hint.
    *
-   * @param bytes about what it occupies
-   * @return whether the receiver will be told; otherwise it will be told of a loss instead, or the
-   *     backlog is closed
+   * @param bytes its approximate size
+   * @return true if it will be delivered; false if a loss will be reported instead or the queue is
+   *     closed
    */
   public boolean offer(Hint hint, long bytes) {
     lock.lock();
@@ -97,10 +97,10 @@ public final class Backlog implements AutoCloseable {
   }
 
   /**
-   * Tells the receiver at once, on the calling thread, if nothing waits and nobody else is telling
-   * it something: for hints that take less time than waking another thread.
+   * Delivers a hint on the calling thread if the queue is empty and no other call is in progress.
+   * Intended for hints that are cheaper than waking another thread.
    *
-   * @return false if nothing was done
+   * @return false if the hint was not delivered
    */
   public boolean tellIfIdle(Hint hint) {
     lock.lock();
@@ -117,7 +117,7 @@ public final class Backlog implements AutoCloseable {
     return true;
   }
 
-  /** Whether it is more than half full. */
+  /** Returns whether the queue is more than half full. */
   public boolean isLong() {
     lock.lock();
     try {
@@ -127,7 +127,7 @@ public final class Backlog implements AutoCloseable {
     }
   }
 
-  /** Notes that hints may have been lost up to now. */
+  /** Records that hints may have been lost up to now. */
   public void lost() {
     lock.lock();
     try {
@@ -145,7 +145,7 @@ public final class Backlog implements AutoCloseable {
     }
   }
 
-  /** No call to the receiver begins after this; one may still be under way. Idempotent. */
+  /** No call to the receiver starts after this, but one may still be in progress. Idempotent. */
   @Override
   public void close() {
     Deque<Waiting> left;
@@ -190,7 +190,7 @@ public final class Backlog implements AutoCloseable {
     }
   }
 
-  /** Waits for the next thing to tell; null when closed. */
+  /** Waits for the next hint. Returns null when closed. */
   private @Nullable Hint next() {
     lock.lock();
     try {

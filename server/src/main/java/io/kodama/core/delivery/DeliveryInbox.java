@@ -7,50 +7,56 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** The receiving side: one per running gateway. No call blocks; any thread. */
+/** The receiving side of delivery, one per running gateway. Thread-safe and non-blocking. */
 public interface DeliveryInbox extends AutoCloseable {
 
-  /** This running gateway, unique to each start: {@code <server name>-<random>}. */
+  /** Returns this gateway's id, which is unique per start: {@code <server name>-<random>}. */
   String gatewayId();
 
-  /** Starts to receive; called once, before any subscription. Completes when hints can arrive. */
+  /** Starts receiving. Call once, before any subscription. Completes when hints can arrive. */
   CompletionStage<Void> open(Receiver receiver);
 
   /**
-   * From the completion on, hints about these rooms reach the receiver. Callers read the rooms'
-   * newest {@code seq} from the store after that, so that between store and hints there is no hole.
-   * Subscriptions are a set, and survive the loss of whatever the adapter keeps them in.
+   * Subscribes to rooms. Their hints reach the receiver once the stage completes. Callers then read
+   * each room's latest {@code seq} from the store, so that there is no gap between the store and
+   * the hints. Subscriptions form a set and survive data loss in the adapter's backend.
    *
-   * <p>Completes exceptionally when that cannot be said in time, or when this is closed. The rooms
-   * are subscribed to all the same: as soon as hints arrive, {@link Receiver#onPossibleLoss} is
-   * called.
+   * <p>Completes exceptionally if the subscription is not confirmed in time or the inbox is closed.
+   * The rooms remain subscribed, and {@link Receiver#onPossibleLoss} is called as soon as hints
+   * arrive.
    */
   CompletionStage<Void> subscribe(Collection<RoomId> rooms);
 
-  /** The last call for a room wins. Hints about rooms not subscribed to may arrive all the same. */
+  /**
+   * Unsubscribes from rooms. The last call for a room wins. Hints for unsubscribed rooms may still
+   * arrive.
+   */
   void unsubscribe(Collection<RoomId> rooms);
 
-  /** Whether hints can arrive now; for readiness. */
+  /** Returns whether hints can currently arrive. Used for readiness. */
   boolean isReady();
 
-  /** Leaves: no further call to the receiver. Idempotent. */
+  /** Stops all further calls to the receiver. Idempotent. */
   @Override
   void close();
 
   /**
-   * Called by one thread at a time, which is the adapter's own: calls must be short and must not
-   * block. The order of calls is the order in which one publisher published. What a call throws is
-   * logged, and counts as a possible loss.
+   * Receives hints on the adapter's threads, one call at a time. Calls must be short and must not
+   * block. Hints from one publisher arrive in order. An exception is logged and counts as a
+   * possible loss.
    */
   interface Receiver {
 
-    /** Ascending by {@code seq} within each room; repeats and gaps are possible. */
+    /**
+     * Messages are in ascending {@code seq} order within each room. Duplicates and gaps are
+     * possible.
+     */
     void onMessages(List<Message> messages, Instant committedAt);
 
     void onSignal(RoomSignal signal);
 
     /**
-     * Completes when the change is applied to every open connection concerned. A failure counts as
+     * Completes when the change has been applied to every affected connection. A failure counts as
      * a possible loss.
      */
     CompletionStage<Void> onChange(RoomChange change);
@@ -60,8 +66,8 @@ public interface DeliveryInbox extends AutoCloseable {
     void onDirective(Directive directive);
 
     /**
-     * Hints may have been lost up to now: reconcile rooms, positions and memberships with the
-     * store.
+     * Hints may have been lost up to now. The receiver must reconcile rooms, positions and
+     * memberships with the store.
      */
     void onPossibleLoss();
   }

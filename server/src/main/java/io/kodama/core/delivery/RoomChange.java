@@ -6,12 +6,12 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.util.List;
 
-/** A committed change of a room or its members. */
+/** A committed change to a room or its members. */
 public sealed interface RoomChange {
 
   RoomId roomId();
 
-  /** Users became members; a large room is told of in several changes. */
+  /** Users became members. A large number of users is split into several changes. */
   record MembersAdded(Room room, List<UserId> users) implements RoomChange {
     @Override
     public RoomId roomId() {
@@ -23,7 +23,7 @@ public sealed interface RoomChange {
 
   record RoleChanged(RoomId roomId, UserId userId, Role role) implements RoomChange {}
 
-  /** Its data changed, such as its name. */
+  /** The room's attributes, such as its name, changed. */
   record Updated(Room room) implements RoomChange {
     @Override
     public RoomId roomId() {

@@ -3,37 +3,40 @@ package io.kodama.core.delivery;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 
-/** Something of the moment in a room, told to its members. */
+/** An ephemeral event in a room, published to its members. */
 public sealed interface RoomSignal {
 
   RoomId roomId();
 
   /**
-   * A read marker that moved forward.
+   * Returns the signal for a read marker that advanced.
    *
-   * @param isNews whether the other members did not know yet that the user has read so far
+   * @param isNews whether the position is new to the other members
    */
   static RoomSignal read(RoomId room, UserId user, long seq, boolean isNews) {
     return isNews ? new ReadMoved(room, user, seq) : new ReadAgain(room, user, seq);
   }
 
-  /** A member's read marker moved forward; stored before it is told. */
+  /** A member's read marker advanced. It is stored before it is published. */
   record ReadMoved(RoomId roomId, UserId userId, long seq) implements RoomSignal {}
 
-  /** The same where the others know already: the member had marked it unread since. */
+  /**
+   * A read marker advanced to a position that the other members already know, because the member
+   * had marked messages unread.
+   */
   record ReadAgain(RoomId roomId, UserId userId, long seq) implements RoomSignal {}
 
   /**
-   * A member marked messages unread, which only that member's own devices learn.
+   * A member marked messages unread. Sent only to that member's own devices.
    *
-   * @param readSeq how far the member has read now
+   * @param readSeq the member's new read position
    */
   record MarkedUnread(RoomId roomId, UserId userId, long readSeq, long unread)
       implements RoomSignal {}
 
-  /** Messages were changed; what they are now is to be read from the store. */
+  /** Messages changed. Their current state must be read from the store. */
   record Changed(RoomId roomId, long rev) implements RoomSignal {}
 
-  /** A member began or stopped typing; never stored, not told to that member. */
+  /** A member started or stopped typing. Never stored, and not sent to that member. */
   record Typing(RoomId roomId, UserId userId, boolean isTyping) implements RoomSignal {}
 }

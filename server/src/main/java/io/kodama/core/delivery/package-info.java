@@ -1,10 +1,11 @@
 /**
- * Port: how a committed fact reaches the gateways that hold the people concerned.
+ * Port that delivers committed facts to the gateways that hold the affected users.
  *
- * <p>What travels here is a hint: it may be lost, never reordered against the same publisher's
- * other hints to the same gateway. The truth is in the store. A receiver that may have missed
- * something is told ({@link io.kodama.delivery.DeliveryInbox.Receiver#onPossibleLoss}) and
- * reconciles. Adapters: {@code .memory}, {@code .redis}.
+ * <p>Everything sent here is a hint. It may be lost, but it is never reordered relative to other
+ * hints from the same publisher to the same gateway. The store is the source of truth. A receiver
+ * that may have missed a hint is notified ({@link
+ * io.kodama.delivery.DeliveryInbox.Receiver#onPossibleLoss}) and reconciles. Adapters: {@code
+ * .memory}, {@code .redis}.
  */
 @NullMarked
 package io.kodama.core.delivery;

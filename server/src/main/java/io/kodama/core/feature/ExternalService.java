@@ -12,9 +12,9 @@ public final class ExternalService {
   private ExternalService() {}
 
   /**
-   * Reaches something that other processes run.
+   * Connects to an external service.
    *
-   * @param where its address, which may hold a password
+   * @param where its address, which may contain a password
    */
   public static <T> T connect(String what, String where, String setting, Supplier<T> connect)
       throws StartFailure {

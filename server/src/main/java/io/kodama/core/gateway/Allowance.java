@@ -8,10 +8,10 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much one connection may still ask for. Messages are counted apart, so that a client that
- * marks each one as read can still write; so are typing and watching, which cost others something.
- * A resuming client's syncs are not counted; they wait in a queue of their own instead. The buckets
- * are made when they are first needed. On the connection's loop.
+ * The rate limits of one connection. Messages have a separate bucket, so that a client that marks
+ * every message as read can still send. So do typing and watch frames, which cause work for other
+ * users. The syncs of a resuming client are not counted and wait in a separate queue instead.
+ * Buckets are created on first use. Used only on the connection's event loop.
  */
 final class Allowance {
 
@@ -28,7 +28,7 @@ final class Allowance {
    * Counts a message.
    *
    * @param now {@link System#nanoTime}
-   * @return null when it may be; otherwise how long until it may
+   * @return null if it is allowed, otherwise the time to wait
    */
   @Nullable Duration takeMessage(long now) {
     messages = messages == null ? bucket(config.messages(), now) : messages;
@@ -36,11 +36,11 @@ final class Allowance {
   }
 
   /**
-   * Counts a frame; a {@code send} is counted as a message, when it is taken in, and an event by
-   * its own rate.
+   * Counts a frame. A {@code send} is counted as a message by the intake, and an event has its own
+   * limit.
    *
    * @param now {@link System#nanoTime}
-   * @return null when it may be; otherwise how long until it may
+   * @return null if it is allowed, otherwise the time to wait
    */
   @Nullable Duration take(ClientFrame frame, long now) {
     return switch (frame) {

@@ -12,13 +12,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Tells every connection that asked when somebody's name, picture or status changes, whoever did it
- * and on whichever server: each gateway looks in the store twice a second who it was. Changes made
- * meanwhile are told together. A virtual thread.
+ * Notifies subscribed connections when a user's name, avatar or status changes on any server. Each
+ * gateway polls the store twice a second on a virtual thread and sends the changes in batches.
  */
 final class Appearances implements AutoCloseable {
 
-  /** Longer than a change takes to be committed. */
+  /** Longer than a change takes to commit. */
   private static final Duration OVERLAP = Duration.ofSeconds(10);
 
   private static final int PEOPLE_AT_ONCE = 200;

@@ -9,8 +9,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The rooms that are only there to be read. Each change of a room says whether it is one; as the
- * word of a change can be lost, the store is asked every few seconds too. Any thread.
+ * Tracks the archived rooms. Every room change carries the archived flag. Because a change hint can
+ * be lost, the store is also polled every few seconds. Thread-safe.
  */
 final class Archive implements AutoCloseable {
 
@@ -37,7 +37,7 @@ final class Archive implements AutoCloseable {
     return rooms.contains(room);
   }
 
-  /** A room is as it is here from now on. */
+  /** Applies a room's current state. */
   synchronized void hear(Room room) {
     heard++;
     if (rooms.contains(room.roomId()) != room.archived()) {
@@ -55,7 +55,7 @@ final class Archive implements AutoCloseable {
     long before = heard();
     Set<RoomId> found = store.archived();
     synchronized (this) {
-      // What was heard meanwhile may be newer than the answer; the next one has it.
+      // An update during the query may be newer than its result. The next poll includes it.
       if (heard == before) {
         rooms = found;
       }

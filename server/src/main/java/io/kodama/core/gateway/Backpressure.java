@@ -3,13 +3,13 @@ package io.kodama.core.gateway;
 import io.netty.channel.Channel;
 
 /**
- * Stops reading from a client that has too much open: messages without an answer yet, or answers
- * that it does not take. What it sends then waits in its own socket, in order, and costs nobody
- * else anything. On the event loop of its connection only.
+ * Stops reading from a client that has too many unacknowledged messages or too much unread output.
+ * Its further frames wait in its own socket, in order, at no cost to other clients. Used only on
+ * the connection's event loop.
  */
 final class Backpressure {
 
-  /** Enough for any client that waits for answers now and then. */
+  /** Enough for any client that occasionally waits for acks. */
   private static final int MOST_UNANSWERED = 256;
 
   private static final int MOST_UNREAD_BYTES = 256 * 1024;
@@ -21,16 +21,16 @@ final class Backpressure {
     this.channel = channel;
   }
 
-  /** Whether nothing is read from the client now. */
+  /** Returns whether reading is paused. */
   boolean isHolding() {
     return holding;
   }
 
   /**
-   * Looks at what is open, and stops reading, or goes on once half of it is done.
+   * Pauses reading at the limits, and resumes it at half of them.
    *
-   * @param unanswered messages without an answer
-   * @param unreadBytes answers and messages that the client's socket does not take yet
+   * @param unanswered the number of unacknowledged messages
+   * @param unreadBytes the output that the client's socket has not accepted yet
    */
   void regulate(int unanswered, int unreadBytes) {
     boolean tooMuch =

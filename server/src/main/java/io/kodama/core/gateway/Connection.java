@@ -43,28 +43,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One WebSocket: a state machine ({@link ConnectionState}), the rooms it sits in, its write queue,
- * and the only place that closes it. Everything here runs on its event loop; what other threads
- * have for it they hand over with {@link LoopShard#execute}.
+ * One WebSocket connection: its state machine ({@link ConnectionState}), room subscriptions and
+ * write queue. Only this class closes the socket. All methods run on its event loop, and other
+ * threads submit work with {@link LoopShard#execute}.
  */
 public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame>
     implements Outlet {
 
   private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
-  /** How long a client may take to read that it is closed, and to close its side. */
+  /** How long a client may take to read the close frame and close its side. */
   private static final Duration CLOSING = Duration.ofSeconds(5);
 
-  /** The same for one that was too slow: the close frame stands behind what it has not read yet. */
+  /** The close timeout for a slow client, whose close frame is queued behind unread data. */
   private static final Duration CLOSING_SLOWLY = Duration.ofSeconds(30);
 
   private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
 
-  /** How far it has been sent elsewhere. */
+  /** The progress of draining this connection. */
   private enum Leave {
     NO,
     ASKED,
-    /** It is closed as soon as everything it sent has its answer, and may send no more. */
+    /**
+     * The connection closes as soon as all its messages are acknowledged, and may not send new
+     * ones.
+     */
     WHEN_ANSWERED
   }
 
@@ -84,7 +87,7 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
   private int index;
   private boolean unflushed;
 
-  /** Whether the socket has something that was not in the queue, and is not flushed. */
+  /** Whether the socket has unflushed data that bypassed the queue. */
   private boolean wrote;
 
   private boolean hearsChanges;
@@ -95,7 +98,7 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
 
   private Leave leave = Leave.NO;
 
-  /** Messages that were sent and have no answer yet. */
+  /** The number of received messages that are not acknowledged yet. */
   private int unanswered;
 
   private @Nullable HistoryQueue history;
@@ -137,7 +140,7 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
     return writeQueue.bytes();
   }
 
-  /** Who is at the other end; null before the welcome and after the end. */
+  /** Returns the client's identity, or null before the welcome and after closing. */
   @Nullable Identity identity() {
     return state instanceof Open open ? open.identity() : null;
   }
@@ -146,7 +149,7 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
     return user != null && state instanceof Open open && open.identity().userId().equals(user);
   }
 
-  // --- what comes in
+  // --- inbound frames
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
@@ -160,11 +163,11 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
       case BinaryWebSocketFrame _ -> close(CloseCode.NOT_TEXT);
       case PingWebSocketFrame ping -> pong(ping.content());
       case CloseWebSocketFrame _ -> close(CloseCode.NORMAL);
-      default -> {} // a pong: hearing it was all
+      default -> {} // a pong, which only resets the idle timer
     }
   }
 
-  /** A pong may be left out when an earlier one still waits (RFC 6455, 5.5.3). */
+  /** A pong may be skipped while an earlier one is still pending (RFC 6455, 5.5.3). */
   private void pong(ByteBuf payload) {
     if (writer.isWritable()) {
       writer.writeAndFlush(WebSocketFrames.pong(channel.alloc(), payload));
@@ -253,7 +256,7 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
     watch = handlers.watches().replace(this, previous, frame.userIds());
   }
 
-  // What live events need of it; only while it is open.
+  // The methods that live events need. Valid only while the connection is open.
 
   @Override
   public Channel channel() {
@@ -303,7 +306,7 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
     error(code, message, new Subject(null, room.isEmpty() ? null : room, name), retryAfter);
   }
 
-  /** The user is not in this room any more; false when it was not. */
+  /** Unsubscribes from a room that the user has left. Returns false if it was not subscribed. */
   boolean leave(RoomId room) {
     if (live != null) {
       live.removedFrom(room);
@@ -311,7 +314,7 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
     return seats.leave(room);
   }
 
-  /** Answers a frame with an error, which says what the frame was about. */
+  /** Responds to a frame with an error that identifies the frame's subject. */
   void refuse(ClientFrame frame, ErrorCode code, String message, @Nullable Duration retryAfter) {
     error(code, message, Refusals.subject(frame), retryAfter);
   }
@@ -321,7 +324,7 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
     send(ServerFrames.error(code, message, subject, retryAfter));
   }
 
-  // --- joining, and the rooms
+  // --- joining and rooms
 
   private void join(ClientFrame.Hello hello) {
     if (hello.batch()) {
@@ -335,9 +338,9 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
   }
 
   /**
-   * Takes a change of the user's rooms: applied at once, or right after the welcome.
+   * Applies a change of the user's rooms, immediately or right after the welcome.
    *
-   * @return false when it never will be, because the connection ends
+   * @return false if it will never be applied because the connection is closing
    */
   boolean change(Runnable change) {
     return switch (state) {
@@ -358,9 +361,10 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
   }
 
   /**
-   * Becomes open: takes the seats, welcomes, then applies what changed meanwhile.
+   * Opens the connection: subscribes to the rooms, sends the welcome, and applies the buffered
+   * changes.
    *
-   * @return false when the connection ended meanwhile; the caller gives back what it held
+   * @return false if the connection has closed, in which case the caller releases its resources
    */
   boolean open(Joined joined) {
     if (!(state instanceof Joining joining)) {
@@ -381,22 +385,22 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
     }
   }
 
-  /** Counts a message; null when it may be sent now, otherwise how long until it may. */
+  /** Counts a message. Returns null if it may be sent now, otherwise the time to wait. */
   @Nullable Duration waitBeforeNextMessage() {
     return allowance.takeMessage(System.nanoTime());
   }
 
-  /** The client's messages that are on their way to the log. */
+  /** Returns the queue of the client's messages that are being appended to the ingest log. */
   Line sending() {
     return sending;
   }
 
-  /** Whether the client asked to hear of changes of messages. */
+  /** Returns whether the client subscribed to message changes. */
   boolean hearsChanges() {
     return hearsChanges;
   }
 
-  /** Returns the accepted features. Any thread. */
+  /** Returns the accepted features. Thread-safe. */
   List<Feature> features() {
     return features;
   }
@@ -405,14 +409,14 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
     return seats.has(room);
   }
 
-  /** The rooms that it sits in; from {@link #open} to the end. */
+  /** Returns the room subscriptions, which exist from {@link #open} until closing. */
   Seats seats() {
     return seats;
   }
 
-  // --- what goes out
+  // --- outbound frames
 
-  /** Sends a frame about people to a client that asked for such. */
+  /** Sends a profile change frame if the client subscribed to them. */
   void tellOfPeople(byte[] frame) {
     if (hearsPeople && state instanceof Open) {
       send(frame);
@@ -420,8 +424,8 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
   }
 
   /**
-   * Sends a {@code state} frame if the client requested them. Any thread. Before the welcome it is
-   * not needed, because the client fetches its state after the welcome.
+   * Sends a {@code state} frame if the client requested them. Thread-safe. It is not needed before
+   * the welcome, because the client fetches its state afterwards.
    */
   void sendState(StateChange.Topic topic, @Nullable RoomId room) {
     if (features.contains(Feature.STATE)) {
@@ -434,9 +438,7 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
     }
   }
 
-  /**
-   * Puts the text of a frame into the write queue; ends a connection whose client reads too slowly.
-   */
+  /** Queues a text frame. Closes the connection if the client reads too slowly. */
   void send(byte[] text) {
     if (state instanceof Closing) {
       return;
@@ -454,10 +456,10 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
   }
 
   /**
-   * Writes a frame that others get too, without a copy.
+   * Writes a frame that is shared with other connections, without copying it.
    *
-   * @param frame stays the caller's
-   * @return false when something is to be written before it: then it goes through the queue
+   * @param frame remains owned by the caller
+   * @return false if other data must be written first, in which case the frame must be queued
    */
   boolean write(ByteBuf frame) {
     if (unflushed || !writeQueue.isEmpty() || !(state instanceof Open) || !writer.isWritable()) {
@@ -470,7 +472,7 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
     return true;
   }
 
-  /** Writes as much of the write queue as the socket takes. */
+  /** Writes as much of the write queue as the socket accepts. */
   void flush() {
     unflushed = false;
     boolean wroteBefore = wrote;
@@ -478,7 +480,7 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
     if (writeWaiting() || wroteBefore) {
       writer.flush();
       if (backpressure.isHolding()) {
-        silence.broken(); // it is not heard, but it takes what it is sent
+        silence.broken(); // reading is paused, but the client is accepting data
         regulate();
       }
     }
@@ -505,7 +507,7 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
     return written;
   }
 
-  /** Whether there is room for a large answer. */
+  /** Returns whether the write queue has space for a large response. */
   boolean hasRoom() {
     return writeQueue.bytes() <= handlers.config().outboxBytes() / 4;
   }
@@ -517,7 +519,7 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
     }
   }
 
-  // --- time
+  // --- timers
 
   /** Called by {@link LoopShard#tick()}. */
   void tick(long now, Instant time) {
@@ -559,15 +561,15 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
     }
   }
 
-  // --- the end
+  // --- closing
 
-  /** A message of the client went into the ingest log. */
+  /** Records that a message from the client was submitted to the ingest log. */
   void asked() {
     unanswered++;
     regulate();
   }
 
-  /** And its answer came out. */
+  /** Records that a submitted message was acknowledged or rejected. */
   void answered() {
     unanswered--;
     regulate();
@@ -576,7 +578,10 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
     }
   }
 
-  /** Tells the client to reconnect after so long; false when it was told before, or is not open. */
+  /**
+   * Asks the client to reconnect after a delay. Returns false if it was already asked or is not
+   * open.
+   */
   boolean askToLeave(Duration after) {
     if (leave != Leave.NO || !(state instanceof Open)) {
       return false;
@@ -593,12 +598,12 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
     }
   }
 
-  /** Whether it has not said who it is. */
+  /** Returns whether the client has not sent {@code hello} yet. */
   boolean isStranger() {
     return state instanceof AwaitingHello;
   }
 
-  /** The one way to end a connection from here; idempotent. */
+  /** Closes the connection. This is the only server-side way to end it. Idempotent. */
   void close(CloseCode code) {
     if (state instanceof Closing) {
       return;
@@ -628,7 +633,7 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
                 });
   }
 
-  /** Gives up all that the connection held; the socket may live a little longer. */
+  /** Releases everything that the connection holds. The socket may stay open a little longer. */
   private void depart(Duration closing) {
     ConnectionState left = state;
     state = new Closing(System.nanoTime() + closing.toNanos());
@@ -644,7 +649,7 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
       live = null;
     }
     if (left instanceof Joining joining) {
-      joining.changes().forEach(Runnable::run); // they give back what they hold
+      joining.changes().forEach(Runnable::run); // running them releases their resources
     }
     if (left instanceof Open(Identity identity)) {
       handlers.joiner().leave(this, identity.session());
@@ -663,7 +668,7 @@ public final class Connection extends SimpleChannelInboundHandler<WebSocketFrame
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (cause instanceof IOException || cause instanceof PrematureChannelClosureException) {
-      channel.close(); // the client is gone; there is nobody to tell
+      channel.close(); // the client is gone, so no close frame is sent
       return;
     }
     CloseCode code = Refusals.closeCode(cause);

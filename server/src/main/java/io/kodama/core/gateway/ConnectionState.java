@@ -11,27 +11,29 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where a connection stands: {@link AwaitingHello} → {@link Joining} → {@link Open} → {@link
- * Closing}; from every state to {@link Closing}, from there to nowhere.
+ * The state of a connection: {@link AwaitingHello} → {@link Joining} → {@link Open} → {@link
+ * Closing}. Every state can move to {@link Closing}, which is final.
  */
 sealed interface ConnectionState {
 
-  /** The socket is open; nothing but {@code hello} is taken. */
+  /** The socket is open and accepts only {@code hello}. */
   record AwaitingHello(long deadlineNanos) implements ConnectionState {}
 
   /**
-   * The hello is being checked and the user's rooms are looked up. What changes about the rooms
-   * meanwhile waits, and so does what a client sends that does not wait for the welcome.
+   * The hello is being verified and the user's rooms are being loaded. Room changes, and frames
+   * that the client sends before the welcome, are buffered.
    */
   record Joining(long deadlineNanos, List<Runnable> changes, List<Runnable> early)
       implements ConnectionState {
 
-    /** Most changes that wait; a user whose rooms change faster comes back later. */
+    /**
+     * Maximum number of buffered room changes. Beyond it, the client is asked to reconnect later.
+     */
     static final int MAX_CHANGES = 10_000;
 
     /**
-     * So many frames wait, and what was read from the socket together with them; then nothing more
-     * is read until the welcome.
+     * Reading pauses until the welcome once this many frames are buffered. Frames from the same
+     * socket read are still added.
      */
     static final int MAX_EARLY = 16;
 
@@ -40,20 +42,20 @@ sealed interface ConnectionState {
     }
   }
 
-  /** Welcomed. */
+  /** The welcome has been sent. */
   record Open(Identity identity) implements ConnectionState {}
 
   /**
-   * A close frame was written, or could not be; what still comes is read and dropped, so that the
-   * frame is not lost to a reset.
+   * A close frame was written, or writing it failed. Further input is read and discarded, so that a
+   * TCP reset does not destroy the frame.
    */
   record Closing(long deadlineNanos) implements ConnectionState {}
 
   /**
-   * Who is at the other end.
+   * The authenticated client.
    *
-   * @param expiresAt when the token ends
-   * @param writes whether it might send messages when it came: a bot may have no right to
+   * @param expiresAt the token's expiry
+   * @param writes whether the token had the write right, which a bot may lack
    */
   record Identity(Session session, Credential credential, Instant expiresAt, boolean writes) {
 
@@ -69,7 +71,7 @@ sealed interface ConnectionState {
       return session.deviceId();
     }
 
-    /** The same with a new token. */
+    /** Returns this identity with a new token. */
     Identity with(Verified.Valid token) {
       return of(session, token);
     }

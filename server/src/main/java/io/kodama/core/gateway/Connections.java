@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * All sockets of this gateway: by event loop, by id, and by user from the moment the user is known.
- * Any thread.
+ * All connections of this gateway, indexed by event loop, by id and, once authenticated, by user.
+ * Thread-safe.
  */
 final class Connections {
 
@@ -34,7 +34,7 @@ final class Connections {
   private final Map<UserId, Set<Connection>> byUser = new ConcurrentHashMap<>();
 
   /**
-   * @param maximum most sockets at once
+   * @param maximum the maximum number of concurrent sockets
    * @param tick see {@link Periods#tick}
    */
   Connections(int maximum, Duration tick, InstantSource clock, Metrics metrics) {
@@ -44,7 +44,7 @@ final class Connections {
     this.metrics = metrics;
   }
 
-  /** Takes a place for a socket; false when all are taken. Given back by {@link #ended}. */
+  /** Reserves a slot for a socket, which {@link #ended} releases. Returns false if none is free. */
   boolean admit() {
     if (open.incrementAndGet() > maximum) {
       open.decrementAndGet();
@@ -53,7 +53,7 @@ final class Connections {
     return true;
   }
 
-  /** Gives back a place whose socket never came to be. */
+  /** Releases the slot of a socket whose upgrade failed. */
   void dismiss() {
     open.decrementAndGet();
   }
@@ -75,7 +75,7 @@ final class Connections {
     open.decrementAndGet();
   }
 
-  /** From now on changes that concern the user reach the connection. */
+  /** Registers a connection to receive the changes that affect the user. */
   void register(UserId user, Connection connection) {
     byUser.compute(
         user,
@@ -95,7 +95,7 @@ final class Connections {
         });
   }
 
-  /** The connection with this id, unless it ended. */
+  /** Returns the connection with this id, unless it has closed. */
   Optional<Connection> find(long id) {
     return Optional.ofNullable(byId.get(id));
   }
@@ -104,7 +104,7 @@ final class Connections {
     return byUser.getOrDefault(user, Set.of());
   }
 
-  /** Ends a user's connections, whose tokens are not good any more. */
+  /** Closes the connections of a user whose tokens were revoked. */
   void shutOut(UserId user) {
     for (Connection connection : of(user)) {
       connection.shard().execute(() -> connection.close(CloseCode.NOT_AUTHENTICATED));
@@ -119,12 +119,12 @@ final class Connections {
     return shards.values();
   }
 
-  /** Sockets, authenticated or not. */
+  /** Returns the number of sockets, whether authenticated or not. */
   int count() {
     return open.get();
   }
 
-  /** How many sockets there have been. */
+  /** Returns the total number of sockets opened so far. */
   long opened() {
     return nextId.get();
   }

@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** What the delivery bus brings, each kind to whoever knows what to do with it. */
+/** Dispatches each kind of delivery hint to its handler. */
 public final class Deliveries implements Receiver {
 
   private final Connections connections;
@@ -65,9 +65,9 @@ public final class Deliveries implements Receiver {
   }
 
   /**
-   * To a member's own connections.
+   * Sends a frame to a member's own connections.
    *
-   * @param ofChanges only to those that asked to hear of changes
+   * @param ofChanges whether to send only to connections that subscribed to changes
    */
   private void tellOwn(RoomId room, UserId user, boolean ofChanges, byte[] frame) {
     for (Connection connection : connections.of(user)) {

@@ -9,13 +9,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Looks in the store who left a room lately, and takes them out here. The word of a removal can be
- * lost without a sign: when the server that should say it is cut off from the bus, or dies between
- * its commit and the word. One virtual thread; one small query a second.
+ * Polls the store for users who recently left a room and unsubscribes their connections. A removal
+ * hint can be lost undetectably, if the publishing server is cut off from the bus or crashes
+ * between its commit and the publish. Runs one small query per second on a virtual thread.
  */
 final class Departures implements AutoCloseable {
 
-  /** More than servers' clocks differ, and than the store is away without anybody noticing. */
+  /**
+   * Exceeds both the clock skew between servers and the longest store outage that goes undetected.
+   */
   private static final Duration WINDOW = Duration.ofMinutes(2);
 
   private final Connections connections;

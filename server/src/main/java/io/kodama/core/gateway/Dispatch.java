@@ -10,13 +10,16 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What leaves in one go: one task for each event loop concerned. For one thread. */
+/**
+ * Collects outbound frames and submits them as one task per affected event loop. Not thread-safe.
+ */
 final class Dispatch {
 
   private final Map<LoopShard, List<RoomFrame>> roomFrames = new HashMap<>();
 
   /**
-   * @param reactions those to the message before it came here, and maybe to others
+   * @param reactions the reactions that the message received before it arrived here, and possibly
+   *     those to other messages
    */
   void add(
       RoomFeed feed, Message message, List<OwnReaction> reactions, @Nullable Instant committedAt) {

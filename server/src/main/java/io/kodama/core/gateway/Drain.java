@@ -9,23 +9,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends everybody elsewhere, in stages of half a second: so many at a time as the others can take,
- * each told to reconnect at a moment of its own within the stage. Who has not left shortly after
- * that moment is closed, but not before every message that it sent has its answer.
+ * Asks all clients to reconnect elsewhere, in stages of half a second and at a rate that the other
+ * nodes can absorb. Each client gets a random time within its stage. A client that is still
+ * connected shortly after that time is closed, but only once all its messages are acknowledged.
  */
 final class Drain {
 
   private static final Logger LOG = LoggerFactory.getLogger(Drain.class);
 
-  /** How many reconnects a second the rest of the system is asked to take. */
+  /** The reconnect rate that the rest of the system is expected to absorb. */
   private static final int RECONNECTS_PER_SECOND = 1_000;
 
   private static final Duration STAGE = Duration.ofMillis(500);
 
-  /** How long a client may take from its moment on. */
+  /** How long a client may stay after its reconnect time. */
   private static final Duration COURTESY = Duration.ofSeconds(1);
 
-  /** Connections are told apart by the last digits of their numbers. */
+  /** Connections are assigned to stages by the last digits of their ids. */
   private static final int SHARES = 1_000;
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -34,14 +34,14 @@ final class Drain {
   private final Duration limit;
 
   /**
-   * @param limit how long all of it may take
+   * @param limit the maximum total duration
    */
   Drain(Connections connections, Duration limit) {
     this.connections = connections;
     this.limit = limit;
   }
 
-  /** Returns when no connection is left, or the limit has passed. */
+  /** Blocks until no connection is left or the time limit has passed. */
   void run() {
     int count = connections.count();
     if (count == 0) {
@@ -75,11 +75,11 @@ final class Drain {
   }
 
   /**
-   * On the shard's loop. Who is just joining is asked at a later stage.
+   * Runs on the shard's event loop. Connections that are still joining are asked in a later stage.
    *
-   * @param share of all connections that have been asked after this
-   * @param within the time in which they are to reconnect, in nanoseconds
-   * @param strangersToo whether those are closed now who have not said who they are
+   * @param share the fraction of all connections that have been asked after this stage
+   * @param within the time in which they should reconnect, in nanoseconds
+   * @param strangersToo whether to also close connections that have not sent {@code hello}
    */
   private static void ask(LoopShard shard, double share, long within, boolean strangersToo) {
     shard.forEach(

@@ -19,11 +19,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * The WebSockets of this process. Opened once, drained, closed. Any thread unless said otherwise.
+ * The WebSocket gateway of this process. It is opened once, then drained and closed. Thread-safe
+ * unless stated otherwise.
  */
 public final class Gateway implements AutoCloseable {
 
-  /** For how long after its last message a partition counts as being stored. */
+  /** How long after its last stored message a partition is considered to be making progress. */
   private static final Duration STORING = Duration.ofSeconds(1);
 
   private final GatewayPorts ports;
@@ -42,8 +43,8 @@ public final class Gateway implements AutoCloseable {
   private volatile boolean draining;
 
   /**
-   * @param origins which web pages may connect
-   * @param serverName what {@code welcome} calls this process
+   * @param origins the origins that may connect
+   * @param serverName the name of this process in {@code welcome}
    */
   public Gateway(
       GatewayPorts ports,
@@ -125,7 +126,7 @@ public final class Gateway implements AutoCloseable {
         all -> feeds.size());
   }
 
-  /** Begins to receive deliveries; completes when connections may be accepted. */
+  /** Starts receiving deliveries. Completes when connections can be accepted. */
   public CompletionStage<Void> open() {
     handlers.watches().open();
     live.open();
@@ -136,7 +137,7 @@ public final class Gateway implements AutoCloseable {
     return ports.inbox().open(deliveries);
   }
 
-  /** Answers a request for {@code /ws}. On the event loop of its connection. */
+  /** Handles a request for {@code /ws}. Call on the connection's event loop. */
   public void handle(HttpServerRequest request) {
     WebSocketUpgrade.Fault fault = upgrade.fault(request);
     if (fault != null) {
@@ -149,7 +150,7 @@ public final class Gateway implements AutoCloseable {
     }
   }
 
-  /** The shards of all event loops that have had a connection. */
+  /** Returns the shards of all event loops that have had a connection. */
   Collection<LoopShard> shards() {
     return connections.shards();
   }
@@ -163,15 +164,16 @@ public final class Gateway implements AutoCloseable {
   }
 
   /**
-   * Refuses new sockets, asks every client to reconnect elsewhere, lets what is in flight be
-   * answered, and closes them. Blocks, within {@link GatewayConfig#drain}; idempotent.
+   * Rejects new sockets, asks every client to reconnect elsewhere, waits for in-flight messages to
+   * be acknowledged, and closes the connections. Blocks for at most {@link GatewayConfig#drain};
+   * idempotent.
    */
   public void drain() {
     draining = true;
     new Drain(connections, config.drain()).run();
   }
 
-  /** Closes what is open at once. Idempotent. */
+  /** Closes all connections immediately. Idempotent. */
   @Override
   public void close() {
     draining = true;

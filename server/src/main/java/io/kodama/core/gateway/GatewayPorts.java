@@ -11,7 +11,7 @@ import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.user.ProfileStore;
 
-/** What the gateway reaches the rest of the system through. */
+/** The gateway's dependencies. */
 public record GatewayPorts(
     IngestLog ingest,
     DeliveryInbox inbox,

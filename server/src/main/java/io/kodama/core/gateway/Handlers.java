@@ -5,7 +5,7 @@ import io.kodama.platform.config.GatewayConfig;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.InstantSource;
 
-/** Who does what with the frames of a connection; one for the whole gateway. */
+/** The frame handlers and services that all connections of a gateway share. */
 record Handlers(
     GatewayConfig config,
     InstantSource clock,

@@ -21,13 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads pages of history for the whole gateway, so many at once; the rest wait their turn. Whether
- * the reader is a member is asked of the store as well: a gateway that cannot be told of a removal
- * must not go on showing the room, and learns of it here.
+ * Reads pages of history for the whole gateway, with limited concurrency. Membership is also
+ * checked in the store, so that a gateway that missed a removal stops serving the room and learns
+ * of the removal here.
  */
 final class History {
 
-  /** What became of a question. */
+  /** The result of a sync request. */
   sealed interface Answer {
 
     /**
@@ -36,13 +36,13 @@ final class History {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Page(byte[] frame) implements Answer {}
 
-    /** The reader stands beyond the room's newest change. */
+    /** The client's revision is beyond the room's latest change. */
     record UnknownRev() implements Answer {}
 
-    /** The user is no member, whatever this gateway believes. */
+    /** The user is not a member according to the store, regardless of this gateway's state. */
     record NotMember() implements Answer {}
 
-    /** The store is away. */
+    /** The store is unavailable. */
     record Unreadable() implements Answer {}
   }
 
@@ -50,8 +50,8 @@ final class History {
   private static final int AT_ONCE = 16;
 
   /**
-   * A page is cut here, so that it fits into every write queue; the client hears that there is
-   * more.
+   * A page is truncated to this size so that it fits into any write queue. The response then
+   * indicates that there is more.
    */
   private static final int MAX_BYTES = 128 * 1024;
 
@@ -73,7 +73,7 @@ final class History {
   /**
    * Reads a page on a virtual thread.
    *
-   * @param known what the reader may have been told of
+   * @param known the latest position that the client may have seen
    * @param then always called
    */
   void read(
@@ -94,7 +94,8 @@ final class History {
               case ClientFrame.Sync sync -> page(room, reader, sync, known);
               case ClientFrame.SyncChanges sync -> changes(room, reader, sync);
             };
-        // After the page, so that a removal that was answered before the question is seen.
+        // Checked after reading the page, so that a removal that completed before the request is
+        // seen.
         if (rooms.membersAmong(room, List.of(reader)).isEmpty()) {
           changes.removed(room, List.of(reader));
           return new Answer.NotMember();

@@ -8,13 +8,16 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * The pages of history that one connection has asked for: read one after the other, in order, and
- * only while the client takes what it got, so that no client can ask for more than it reads. On the
+ * The sync requests of one connection. They are served one at a time, in order, and only while the
+ * client keeps reading, so a client cannot request more than it consumes. Used only on the
  * connection's event loop.
  */
 final class HistoryQueue {
 
-  /** Most requests that wait; a client with more rooms than that asks as it gets answers. */
+  /**
+   * Maximum number of queued requests. A client with more rooms must send further requests as
+   * responses arrive.
+   */
   private static final int MAX_WAITING = 5_000;
 
   private static final Duration RETRY = Duration.ofSeconds(1);
@@ -38,7 +41,7 @@ final class HistoryQueue {
     proceed();
   }
 
-  /** Begins the next read if it is time. */
+  /** Starts the next read if possible. */
   void proceed() {
     while (!reading && !waiting.isEmpty() && connection.hasRoom()) {
       ClientFrame.Question question = waiting.remove();
@@ -66,7 +69,7 @@ final class HistoryQueue {
     }
     switch (answer) {
       case History.Answer.Page(byte[] frame) when connection.isIn(room) -> connection.send(frame);
-      case History.Answer.Page _ -> refuse(question); // removed while it was read
+      case History.Answer.Page _ -> refuse(question); // removed from the room during the read
       case History.Answer.NotMember() -> refuse(question);
       case History.Answer.UnknownRev() ->
           connection.refuse(

@@ -5,14 +5,14 @@ import io.kodama.core.store.RoomHead;
 import java.util.List;
 
 /**
- * What was found out for a connection before its welcome.
+ * The state loaded for a connection before its welcome.
  *
- * @param rooms newest activity first; each held for the connection
+ * @param rooms ordered by most recent activity, each retained for the connection
  */
 record Joined(Identity identity, List<Room> rooms) {
 
   /**
-   * @param stored where the room stood in the store, read after the subscription was in place
+   * @param stored the room's head in the store, read after the subscription was active
    * @param readSeq the user's read marker
    */
   record Room(RoomFeed feed, RoomHead stored, long readSeq) {}

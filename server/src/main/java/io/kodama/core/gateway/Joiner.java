@@ -39,13 +39,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * From hello to welcome. A token says who the user is; which of the user's devices this is, the
- * hello says, so that one sign-in can serve several tabs. The order is what makes "sync up to
- * last_seq, then live" without a hole: first the connection is registered under its user, so that
- * changes of rooms reach it; then its rooms are read and subscribed to; then their newest messages
- * are read; then, on its event loop, it takes its seats.
+ * Performs the handshake from {@code hello} to {@code welcome}. The token identifies the user and
+ * the hello identifies the device, so that one session can serve several tabs.
  *
- * <p>Each hello has a virtual thread; so many at once go on, the others wait their turn.
+ * <p>The order of the steps guarantees that there is no gap between syncing up to {@code last_seq}
+ * and live delivery. First the connection is registered under its user, so that it receives room
+ * changes. Then its rooms are loaded and subscribed to. Then their heads are read. Finally the
+ * connection attaches to the rooms on its event loop.
+ *
+ * <p>Each handshake runs on a virtual thread, with limited concurrency.
  */
 public final class Joiner {
 
@@ -53,7 +55,7 @@ public final class Joiner {
   private static final int AT_ONCE = 64;
 
   /**
-   * Positions are read for many at once; who has very many rooms holds up only those in the same
+   * Positions are read in batches. A user with very many rooms delays only the users in the same
    * lane.
    */
   private static final int LANES = 4;
@@ -92,7 +94,7 @@ public final class Joiner {
             .toList();
   }
 
-  /** Event loop. */
+  /** Starts the handshake. Call on the event loop. */
   void join(Connection connection, ClientFrame.Hello hello) {
     virtualThreads.execute(
         () -> {
@@ -115,7 +117,7 @@ public final class Joiner {
         });
   }
 
-  /** Event loop: a new token for an open connection. */
+  /** Renews the token of an open connection. Call on the event loop. */
   void renew(Connection connection, Identity identity, ClientFrame.Hello hello) {
     virtualThreads.execute(
         () -> {
@@ -131,25 +133,28 @@ public final class Joiner {
         });
   }
 
-  /** Event loop: whether a token is no longer good at that time. */
+  /** Returns whether the token is expired or revoked at the given time. Call on the event loop. */
   boolean isOver(Identity identity, Instant time) {
     return !time.isBefore(identity.expiresAt())
         || tokens.isRevoked(identity.credential())
         || !tokens.keeps(identity.userId(), Right.READ);
   }
 
-  /** Event loop: whether it may send messages and events, as a bot may not that only reads. */
+  /**
+   * Returns whether the client may send messages and events, which a read-only bot may not. Call on
+   * the event loop.
+   */
   boolean mayWrite(Identity identity) {
     return identity.writes() && tokens.keeps(identity.userId(), Right.WRITE);
   }
 
-  /** Event loop: the connection is gone. */
+  /** Unregisters a closed connection. Call on the event loop. */
   void leave(Connection connection, Session session) {
     connections.unregister(session.userId(), connection);
     ports.presence().disconnect(session);
   }
 
-  /** What a welcome says; on the connection's loop. */
+  /** Builds the welcome. Call on the connection's event loop. */
   ServerFrames.Welcome welcome(
       Joined joined, Function<RoomId, RoomHead> told, List<Feature> features) {
     return welcome(
@@ -221,7 +226,7 @@ public final class Joiner {
     }
   }
 
-  /** On the connection's loop. */
+  /** Runs on the connection's event loop. */
   private void finish(Connection connection, Joined joined) {
     if (!connection.open(joined)) {
       feeds.release(joined.rooms().stream().map(Joined.Room::feed).toList());
@@ -229,7 +234,7 @@ public final class Joiner {
     }
   }
 
-  /** Says that the device is here. Presence that is away is no reason to keep people out. */
+  /** Registers the device with presence. The handshake continues if presence is unavailable. */
   private boolean announce(Connection connection, Session session) throws InterruptedException {
     Connected connected;
     try {
@@ -273,10 +278,10 @@ public final class Joiner {
   }
 
   /**
-   * The user's rooms, held and subscribed to, with positions that were read after that. Rooms that
-   * the user comes into while this goes on are taken in, those left are given back.
+   * Returns the user's rooms, retained and subscribed to, with positions read after subscribing.
+   * Rooms joined in the meantime are added, and rooms left are released.
    *
-   * @param held what is held for the connection, at every moment
+   * @param held the feeds currently retained for the connection
    */
   private List<Joined.Room> rooms(UserId user, Map<RoomId, RoomFeed> held)
       throws InterruptedException {
@@ -292,7 +297,8 @@ public final class Joiner {
       boolean allKnown = more.stream().allMatch(feed -> feed.position() != RoomFeed.UNKNOWN);
       awaitSubscribed(more);
       if (allKnown && more.size() == found.size()) {
-        // All were subscribed to before they were read: what was read is new enough.
+        // All rooms were already subscribed to before they were read, so the positions are recent
+        // enough.
         return positioned(found, held);
       }
     }

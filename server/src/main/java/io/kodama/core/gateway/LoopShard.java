@@ -20,21 +20,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * One event loop's share of the gateway: its connections, who of them sits in which room, and what
- * is to be flushed at the end of this turn of the loop. On that loop only, but for {@link #execute}
- * and the figures.
+ * The gateway state owned by one event loop: its connections, their room subscriptions, and the
+ * connections to flush at the end of the current loop iteration. Confined to that loop, except for
+ * {@link #execute} and the statistics.
  */
 public final class LoopShard {
 
-  /** So writing takes an eighth of a busy loop's time, unless frames would wait too long. */
+  /**
+   * Ratio of pause to flush time. Limits writing to an eighth of a busy loop's time, unless frames
+   * would wait too long.
+   */
   private static final int PAUSES = 7;
 
   private static final long SHORTEST_PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
   private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
 
   /**
-   * More than it takes to write to a socket. What writing took beyond that, the thread was not
-   * running, as others had the processor: no reason to wait with the next message as well.
+   * Upper bound on the cost of one socket write. Any time beyond it means that the thread was
+   * descheduled, which is no reason to delay the next message too.
    */
   private static final long MOST_FOR_A_SOCKET_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
 
@@ -49,7 +52,7 @@ public final class LoopShard {
   private boolean flushScheduled;
   private long flushedNanos = System.nanoTime();
 
-  /** When queues may be written again. */
+  /** The earliest time of the next flush. */
   private long nextFlushNanos = System.nanoTime();
 
   private volatile long outboxBytes;
@@ -65,32 +68,34 @@ public final class LoopShard {
             job.guard(this::tick), tick.toMillis(), tick.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  // Any thread.
+  // Callable from any thread.
 
-  /** Runs a task on the loop, in the order given; forgotten when the loop has ended. */
+  /**
+   * Runs a task on the loop, in submission order. The task is dropped if the loop has shut down.
+   */
   void execute(Runnable task) {
     try {
       loop.execute(task);
     } catch (RejectedExecutionException e) {
-      // The loop ends with its connections: there is nobody left to tell.
+      // The loop's connections are closed with it, so the task has no recipients.
     }
   }
 
-  /** Runs a task on the loop after a delay; forgotten when the loop has ended. */
+  /** Runs a task on the loop after a delay. The task is dropped if the loop has shut down. */
   void executeAfter(Duration delay, Runnable task) {
     try {
       loop.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException e) {
-      // as above
+      // See execute().
     }
   }
 
-  /** The time between two ticks. A stalled loop does not make up for missed ticks. */
+  /** Returns the interval between ticks. A stalled loop does not make up for missed ticks. */
   Duration tickPeriod() {
     return tick;
   }
 
-  /** Bytes waiting in queues, as of the last tick. */
+  /** Returns the bytes in all write queues as of the last tick. */
   long outboxBytes() {
     return outboxBytes;
   }
@@ -99,7 +104,7 @@ public final class LoopShard {
     ticking.cancel(false);
   }
 
-  // On the loop.
+  // Event loop only.
 
   void add(Connection connection) {
     connection.setIndex(connections.size());
@@ -114,7 +119,7 @@ public final class LoopShard {
     }
   }
 
-  /** For each connection; the action may close it. */
+  /** Runs an action for each connection. The action may close the connection. */
   void forEach(Consumer<Connection> action) {
     for (int i = connections.size() - 1; i >= 0; i--) {
       action.accept(connections.get(i));
@@ -122,9 +127,9 @@ public final class LoopShard {
   }
 
   /**
-   * Gives a connection a seat in a room that it holds.
+   * Subscribes a connection to a room whose feed is already retained for it.
    *
-   * @param stored what the store said after the room's subscription was in place
+   * @param stored the room head, read from the store after the bus subscription was established
    */
   Seat seat(Connection connection, RoomFeed feed, RoomHead stored) {
     List<Seat> seats = rooms.get(feed.roomId());
@@ -165,12 +170,12 @@ public final class LoopShard {
   }
 
   /**
-   * From so many members in a room on, a message is encoded once for all sockets that are free, and
-   * not copied for each.
+   * Minimum number of subscribers in a room at which a message is encoded once for all idle sockets
+   * instead of being copied for each.
    */
   private static final int MANY_SEATS = 32;
 
-  /** Puts frames into the queues of the rooms they are for. */
+  /** Queues each frame for the subscribers of its room. */
   void hand(List<RoomFrame> roomFrames) {
     long copies = 0;
     for (RoomFrame roomFrame : roomFrames) {
@@ -180,7 +185,7 @@ public final class LoopShard {
       }
       boolean isShared = seats.size() >= MANY_SEATS && roomFrame.own().isEmpty();
       ByteBuf shared = isShared ? WebSocketFrames.text(roomFrame.bytes()) : null;
-      // Backwards, because who reads too slowly loses the seat on the way.
+      // Iterate backwards: a slow consumer may be unsubscribed during the loop.
       for (int i = seats.size() - 1; i >= 0; i--) {
         Seat seat = seats.get(i);
         Connection connection = seat.connection();
@@ -205,7 +210,7 @@ public final class LoopShard {
         : roomFrame.own().of(identity.userId(), roomFrame.bytes());
   }
 
-  /** The same for changes of messages, for those who asked to hear of them. */
+  /** Queues a frame of message changes for the subscribers that requested changes. */
   void hand(ChangesFrame frame) {
     List<Seat> seats = rooms.getOrDefault(frame.roomId(), List.of());
     for (int i = seats.size() - 1; i >= 0; i--) {
@@ -231,10 +236,10 @@ public final class LoopShard {
   }
 
   /**
-   * The connection's write queue is written when what the loop has to do now is done, and at the
-   * earliest {@link #PAUSES} times as long after the last writing as that took. A write to a socket
-   * costs the same for one frame and for ten, so frames share one the more, the busier the loop is;
-   * a loop that has little to write hardly waits.
+   * Schedules a flush of the connection's write queue. The flush runs after the loop's current
+   * work, and after a pause of {@link #PAUSES} times the duration of the previous flush. A socket
+   * write costs the same for one frame as for ten, so a busy loop batches more frames per write,
+   * while a nearly idle loop adds almost no delay.
    */
   void flushSoon(Connection connection) {
     unflushed.add(connection);
@@ -249,7 +254,7 @@ public final class LoopShard {
     }
   }
 
-  /** When write queues were last written, by {@link System#nanoTime}. */
+  /** Returns the {@link System#nanoTime} of the last flush. */
   long flushedNanos() {
     return flushedNanos;
   }
@@ -257,7 +262,8 @@ public final class LoopShard {
   private void flush() {
     flushScheduled = false;
     long began = System.nanoTime();
-    // The list may grow meanwhile: a connection that has room again answers what waited for it.
+    // The list may grow during the loop: a connection whose queue has drained responds to its
+    // pending requests.
     for (int i = 0; i < unflushed.size(); i++) {
       unflushed.get(i).flush();
     }
@@ -267,7 +273,10 @@ public final class LoopShard {
     nextFlushNanos = flushedNanos + pauseNanos(flushedNanos - began, sockets);
   }
 
-  /** How long writes gather after some that took so long, during which they gathered too. */
+  /**
+   * Returns how long to accumulate writes after a flush of the given duration. Writes also
+   * accumulated during that flush.
+   */
   static long pauseNanos(long tookNanos, int sockets) {
     long writing = Math.min(tookNanos, sockets * MOST_FOR_A_SOCKET_NANOS);
     return Math.clamp(LONGEST_PAUSE_NANOS - writing, 0, PAUSES * writing);

@@ -12,12 +12,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What a frame with messages is for those users whose own reactions are among them: the same, and
- * which are theirs. Encoded when the first connection of such a user gets it. Any thread.
+ * Per-user variants of a message frame, for users who reacted to one of its messages. A variant
+ * marks that user's own reactions and is encoded lazily, for the user's first connection.
+ * Thread-safe.
  */
 final class OwnFrames {
 
-  /** Of a frame that is the same for everybody. */
+  /** No variants: all users receive the same frame. */
   static final OwnFrames NONE = new OwnFrames(List.of(), List.of(), _ -> new byte[0]);
 
   private final List<Message> messages;
@@ -26,7 +27,7 @@ final class OwnFrames {
   private final Map<UserId, byte[]> encoded = new ConcurrentHashMap<>(0);
 
   /**
-   * @param own may tell of other messages too
+   * @param own may include reactions to other messages
    */
   OwnFrames(
       List<Message> messages, List<OwnReaction> own, Function<List<Message>, byte[]> encoding) {
@@ -44,7 +45,7 @@ final class OwnFrames {
   }
 
   /**
-   * @param others what everybody else gets
+   * @param others the frame for users without a variant
    */
   byte[] of(UserId user, byte[] others) {
     List<OwnReaction> theirs = own.get(user);

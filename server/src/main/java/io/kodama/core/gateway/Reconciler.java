@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds what this gateway believes against the store: the newest message and change of each room
- * every few seconds, which finds hints that were lost without a sign; and everything, the rooms of
- * each user too, when the delivery bus says that something may have been lost. One virtual thread.
+ * Reconciles the gateway's state with the store. Every few seconds it compares each room's newest
+ * message and change, which detects silently lost hints. When the delivery bus reports a possible
+ * loss, it also compares every user's room memberships. Runs on one virtual thread.
  */
 public final class Reconciler implements AutoCloseable {
 
@@ -66,7 +66,7 @@ public final class Reconciler implements AutoCloseable {
     thread.start();
   }
 
-  /** Hints may have been lost up to now. Any thread. */
+  /** Signals that hints may have been lost up to now. Callable from any thread. */
   void possibleLoss() {
     losses.release();
   }

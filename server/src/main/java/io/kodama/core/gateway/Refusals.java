@@ -12,7 +12,7 @@ import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What refusals and failures are called on the wire and in the metrics. */
+/** Maps rejections and failures to protocol error codes, close codes and metric labels. */
 final class Refusals {
 
   private Refusals() {}
@@ -21,7 +21,8 @@ final class Refusals {
     return switch (reason) {
       case NOT_MEMBER -> ErrorCode.NOT_MEMBER;
       case TOO_LONG -> ErrorCode.TOO_LARGE;
-      // For ever: released clients repeat what is refused with a code that is new to them.
+      // Must stay BAD_REQUEST: released clients retry a message that is rejected with a code they
+      // do not know.
       case ARCHIVED,
           EMPTY,
           NOT_TEXT,
@@ -47,7 +48,7 @@ final class Refusals {
     };
   }
 
-  /** What a refused frame was about. */
+  /** Returns the subject of a rejected frame, for the error frame. */
   static Subject subject(ClientFrame frame) {
     return switch (frame) {
       case ClientFrame.Send send -> new Subject(send.clientText(), text(send.roomId()));
@@ -71,7 +72,7 @@ final class Refusals {
     return room.map(RoomId::toString).orElse(null);
   }
 
-  /** With what to close a connection that failed with this. */
+  /** Returns the close code for a connection that failed with this exception. */
   static CloseCode closeCode(Throwable failure) {
     return switch (failure) {
       case TooLongFrameException _ -> CloseCode.FRAME_TOO_LARGE;

@@ -1,10 +1,11 @@
 package io.kodama.core.gateway;
 
 /**
- * Up to which change of its messages one room was told here, and whether anybody listens: where
- * nobody does, changes are passed over unread. Any thread.
+ * Tracks the revision up to which a room's message changes have been delivered on this gateway, and
+ * the number of subscribers. Without subscribers, changes are skipped without being read.
+ * Thread-safe.
  *
- * <p>Who comes is told the newest change that was heard of; what is told later goes beyond it.
+ * <p>A new subscriber starts at the newest announced revision; later deliveries go beyond it.
  */
 final class RevPosition {
 
@@ -13,13 +14,13 @@ final class RevPosition {
   private long heard = UNKNOWN;
   private long told;
 
-  /** Up to where nothing was left for later because its message had changed again. */
+  /** The revision up to which no change was deferred because its message had changed again. */
   private long whole;
 
   private int listeners;
   private boolean reading;
 
-  /** Sets the position of a room that had none. */
+  /** Sets the position if it is still unknown. */
   synchronized void settle(long stored) {
     if (heard == UNKNOWN) {
       heard = stored;
@@ -29,10 +30,10 @@ final class RevPosition {
   }
 
   /**
-   * The room has this change.
+   * Records that the room has reached this revision.
    *
-   * @return true when the caller is to read what follows {@link #told}, until {@link #tell} says
-   *     that it is done
+   * @return true if the caller must read the changes after {@link #told} until {@link #tell}
+   *     returns true
    */
   synchronized boolean hear(long rev) {
     if (heard == UNKNOWN || rev <= heard) {
@@ -55,18 +56,19 @@ final class RevPosition {
   }
 
   /**
-   * Up to which change all messages were told as they stood then. A message that changed again was
-   * left for later, and with it what had happened to it after this change.
+   * Returns the revision up to which every message was delivered in the state it had at that
+   * revision. A message that changed again is deferred, together with all its changes after this
+   * revision.
    */
   synchronized long whole() {
     return whole;
   }
 
   /**
-   * Changes up to this one were handed on.
+   * Records that changes up to this revision were delivered.
    *
-   * @param all whether the room had no later one
-   * @return whether there is nothing left to read
+   * @param all whether the room had no later revision
+   * @return true if nothing is left to read
    */
   synchronized boolean tell(long rev, boolean all) {
     heard = Math.max(heard, rev);
@@ -77,8 +79,9 @@ final class RevPosition {
   }
 
   /**
-   * The store has nothing after {@link #told}, whatever was heard: the room is gone, or the store
-   * went back to an earlier state. A comparison finds what comes later.
+   * Resets the position when the store has nothing after {@link #told} despite an announcement: the
+   * room was deleted, or the store reverted to an earlier state. Reconciliation detects later
+   * changes.
    */
   synchronized void rest(long stored) {
     heard = stored;
@@ -88,10 +91,10 @@ final class RevPosition {
   }
 
   /**
-   * Somebody begins to listen.
+   * Adds a subscriber.
    *
-   * @param stored the newest change in the store, read before
-   * @return what they stand at
+   * @param stored the newest revision in the store, read before this call
+   * @return the subscriber's starting revision
    */
   synchronized long enter(long stored) {
     listeners++;

@@ -20,23 +20,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands changes of messages on to whoever asked to hear of them. A gateway only hears that a room
- * has a newer change; it reads the changes from the store, once for everybody here, and tells them
- * behind the messages that they change. Any thread; reading has a virtual thread for each room.
+ * Delivers message changes to the connections that requested them. The gateway is only notified
+ * that a room has a newer revision. It reads the changes from the store once for all local
+ * subscribers and delivers them after the messages they apply to. Thread-safe; each room is read on
+ * its own virtual thread.
  */
 final class Revisions {
 
   private static final Logger LOG = LoggerFactory.getLogger(Revisions.class);
 
-  /** Changed messages that are read and told together. */
+  /** Changed messages per read and per frame. */
   private static final int AT_ONCE = 100;
 
-  /** A frame goes to many, and has to fit into the write queue of each. */
+  /** A frame is sent to many connections and must fit into each write queue. */
   private static final int MAX_BYTES = 32 * 1024;
 
   /**
-   * Who is further behind than so many changes is told of the newest only; clients see the jump and
-   * ask for what they need.
+   * If the gateway lags by more changes than this, only the newest are delivered. Clients detect
+   * the gap and request what they need.
    */
   private static final int MAX_BEHIND = 2_000;
 
@@ -50,12 +51,12 @@ final class Revisions {
     this.virtualThreads = virtualThreads;
   }
 
-  /** Compares with the store. */
+  /** Checks the room heads read from the store for undelivered changes. */
   void compare(Map<RoomId, RoomHead> stored) {
     stored.forEach((room, head) -> hear(room, head.rev()));
   }
 
-  /** A room has this change. */
+  /** Records that a room has reached this revision and starts delivery if needed. */
   void hear(RoomId room, long rev) {
     RoomFeed feed = feeds.find(room);
     if (feed != null && feed.revs().hear(rev)) {
@@ -63,7 +64,7 @@ final class Revisions {
     }
   }
 
-  /** Virtual thread: until everything is told that was heard of. */
+  /** Delivers changes until the room has caught up. Runs on a virtual thread. */
   private void tell(RoomFeed feed) {
     Backoff backoff =
         new Backoff(Duration.ofMillis(50), Duration.ofSeconds(2), RandomGenerator.getDefault());
@@ -77,7 +78,7 @@ final class Revisions {
     }
   }
 
-  /** Whether there is nothing left to tell. */
+  /** Delivers one batch and returns true if nothing is left. */
   private boolean tellSome(RoomFeed feed, Backoff backoff) throws InterruptedException {
     if (feeds.find(feed.roomId()) != feed) {
       return true;

@@ -29,12 +29,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies committed changes of rooms and members to the open connections. A removal takes effect at
- * once, without asking anybody; only then is the store asked whether the user has come back
- * meanwhile, since two servers' words may arrive in another order than they committed. An addition
- * is looked up first, and gives way to a removal that comes in between.
+ * Applies committed room and membership changes to open connections. A removal takes effect
+ * immediately. The store is then queried in case the user has rejoined, because notifications from
+ * two servers may arrive out of commit order. An addition is verified against the store first, and
+ * is cancelled by a removal that arrives in between.
  *
- * <p>Any thread; does not block. Stages complete when every connection concerned has the change.
+ * <p>Thread-safe and non-blocking. The returned stages complete when all affected connections have
+ * applied the change.
  */
 public final class RoomChanges {
 
@@ -87,7 +88,7 @@ public final class RoomChanges {
     return CompletableFuture.completedFuture(null);
   }
 
-  /** Users came into a room. */
+  /** Subscribes the connections of users who joined a room. */
   CompletionStage<Void> added(Room room, Collection<UserId> users) {
     List<Connection> concerned = here(users);
     if (concerned.isEmpty()) {
@@ -112,7 +113,10 @@ public final class RoomChanges {
     return applied;
   }
 
-  /** Virtual thread: whoever was added must hear the room, however long the store is away. */
+  /**
+   * Retries until the store is available, because an added member must be subscribed however long
+   * the outage lasts. Runs on a virtual thread.
+   */
   private static <T> T patiently(RoomId room, Callable<T> question) throws Exception {
     Backoff backoff =
         new Backoff(Duration.ofMillis(50), Duration.ofSeconds(2), RandomGenerator.getDefault());
@@ -136,7 +140,7 @@ public final class RoomChanges {
       Set<UserId> members = new HashSet<>(rooms.membersAmong(room.roomId(), users));
       RoomHead newest = messages.heads(List.of(room.roomId())).get(room.roomId());
       if (newest == null) {
-        return CompletableFuture.completedFuture(null); // deleted meanwhile
+        return CompletableFuture.completedFuture(null); // the room has been deleted
       }
       feeds.settle(Map.of(own, newest));
       byte[] frame = ServerFrames.roomAdded(room);
@@ -155,7 +159,7 @@ public final class RoomChanges {
     }
   }
 
-  /** On the connection's loop, when it is open. */
+  /** Runs on the connection's loop once the connection is open. */
   private void arrive(
       Connection connection, RoomFeed feed, RoomHead newest, Set<UserId> members, byte[] frame) {
     ConnectionState.Identity identity = connection.identity();
@@ -168,7 +172,7 @@ public final class RoomChanges {
     }
   }
 
-  /** Users are no longer in a room. */
+  /** Unsubscribes the connections of users who left a room. */
   CompletionStage<Void> removed(RoomId room, Collection<UserId> users) {
     List<Connection> concerned = here(users);
     if (concerned.isEmpty()) {
@@ -209,7 +213,7 @@ public final class RoomChanges {
     return each(concerned, connection -> leave(connection, room, frame));
   }
 
-  /** On the connection's loop. */
+  /** Runs on the connection's loop. */
   private static void leave(Connection connection, RoomId room, byte[] frame) {
     connection.change(
         () -> {
@@ -223,7 +227,7 @@ public final class RoomChanges {
     return users.stream().flatMap(user -> connections.of(user).stream()).toList();
   }
 
-  /** Does something for each connection, on its loop, with one task for each loop. */
+  /** Runs an action for each connection on its event loop, with one task per loop. */
   private static CompletableFuture<Void> each(
       List<Connection> concerned, Consumer<Connection> action) {
     Map<LoopShard, List<Connection>> byShard =

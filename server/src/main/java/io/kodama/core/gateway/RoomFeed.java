@@ -5,29 +5,30 @@ import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One room as this gateway follows it: up to which {@code seq} its messages were handed to the
- * event loops that have a member of it. Exists while somebody here holds it.
+ * The gateway's delivery state for one room: the {@code seq} up to which messages were dispatched
+ * to the event loops that have a member. Reference-counted.
  *
- * <p>{@link #position} and the gap are changed under the lock of {@link RoomFeeds}; the position is
- * written before {@link #shards} is read there, and read after a shard was added on its loop, so
- * that a message is either below the position that a joining connection sees, or reaches it.
+ * <p>{@link #position} and the gap state are modified under the lock of {@link RoomFeeds}. There,
+ * the position is written before {@link #shards} is read; on an event loop, it is read after the
+ * shard was added. A message is therefore either covered by the position that a joining connection
+ * sees, or delivered to that connection.
  */
 final class RoomFeed {
 
-  /** The position of a room whose newest message is not known yet. */
+  /** The position of a room whose newest message is not yet known. */
   static final long UNKNOWN = -1;
 
   private static final LoopShard[] NONE = {};
 
-  /** What to do with a hint. */
+  /** How a hint relates to the current position. */
   enum Verdict {
-    /** It is the next message. */
+    /** The hint is the next message. */
     NEXT,
-    /** It was handed on before. */
+    /** The message was already dispatched. */
     OLD,
-    /** Something before it is missing, and nobody is reading it yet. */
+    /** Earlier messages are missing, and no gap fill is running. */
     GAP,
-    /** Something before it is missing; whoever reads that now reads this too. */
+    /** Earlier messages are missing. The running gap fill reads this message too. */
     WAITS
   }
 
@@ -49,12 +50,15 @@ final class RoomFeed {
     return roomId;
   }
 
-  /** Completes, always normally, when hints about the room can arrive or the wait was given up. */
+  /**
+   * Returns a future that completes, always normally, when hints for the room can arrive or the
+   * wait has timed out.
+   */
   CompletableFuture<Void> subscribed() {
     return subscribed;
   }
 
-  /** Up to which change of its messages the room was told. */
+  /** Returns the delivery position of the room's message changes. */
   RevPosition revs() {
     return revs;
   }
@@ -67,21 +71,22 @@ final class RoomFeed {
     return newestHeard;
   }
 
-  // Under the map's lock for the room.
+  // Must be called under the map's lock for this room.
 
   void hold() {
     holders++;
   }
 
-  /** Whether nobody holds it any more. */
+  /** Releases a reference and returns true if it was the last. */
   boolean release() {
     return --holders == 0;
   }
 
-  // Under the lock of RoomFeeds.
+  // Guarded by the lock of RoomFeeds.
 
   /**
-   * Looks at the {@code seq} of a committed message; on {@link Verdict#NEXT} the position moves.
+   * Classifies the {@code seq} of a committed message. Advances the position on {@link
+   * Verdict#NEXT}.
    */
   Verdict offer(long seq) {
     newestHeard = Math.max(newestHeard, seq);
@@ -98,7 +103,10 @@ final class RoomFeed {
     return beginClosing() ? Verdict.GAP : Verdict.WAITS;
   }
 
-  /** Sets the position of a room that had none; true when messages after it were heard of. */
+  /**
+   * Sets the position if it is unknown. Returns true if later messages were announced and the
+   * caller must fill the gap.
+   */
   boolean settle(long newestStored) {
     if (position == UNKNOWN) {
       position = newestStored;
@@ -106,15 +114,18 @@ final class RoomFeed {
     return newestHeard > position && beginClosing();
   }
 
-  /** The store has this message; true when it is missing here and nobody reads it yet. */
+  /**
+   * Records that the store has this message. Returns true if it is missing here and no gap fill is
+   * running.
+   */
   boolean shouldReach(long newestStored) {
     newestHeard = Math.max(newestHeard, newestStored);
     return position != UNKNOWN && newestStored > position && beginClosing();
   }
 
   /**
-   * The same for a message that may still be on its way: true when it was missing at the last look
-   * already.
+   * Checks for a message that may still be in transit. Returns true only if it was already missing
+   * at the previous check.
    */
   boolean shouldHaveReached(long newestStored) {
     boolean late = position != UNKNOWN && suspect > position;
@@ -122,7 +133,7 @@ final class RoomFeed {
     return late && shouldReach(newestStored);
   }
 
-  /** Gives up what lies between: the next message handed on shows a jump. */
+  /** Skips to a new position. Clients see a gap before the next dispatched message. */
   void jumpTo(long newPosition) {
     position = newPosition;
   }
@@ -135,21 +146,21 @@ final class RoomFeed {
     return true;
   }
 
-  /** Whether nothing is missing any more; then the gap is closed. */
+  /** Ends the gap fill and returns true if no message is missing. */
   boolean endClosing() {
     closing = newestHeard > position;
     return !closing;
   }
 
-  /** What was heard of does not exist. */
+  /** Ends the gap fill because the announced messages do not exist. */
   void abandonGap() {
     newestHeard = position;
     closing = false;
   }
 
-  // Any thread.
+  // Callable from any thread.
 
-  /** The event loops that have a member of the room. */
+  /** Returns the event loops that have a member of the room. */
   LoopShard[] shards() {
     return shards;
   }

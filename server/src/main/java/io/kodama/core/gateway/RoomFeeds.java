@@ -27,14 +27,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The rooms that have a member on this gateway, and the one place where their messages are put in
- * order: whatever arrives, a room's messages leave for the event loops by {@code seq}, each once. A
- * hint that jumps ahead makes the missing part be read from the store; hints are never trusted to
- * be complete.
+ * The feeds of all rooms that have a member on this gateway, and the only place where messages are
+ * ordered. Whatever arrives, a room's messages are dispatched to the event loops in {@code seq}
+ * order, once each. Hints are never assumed to be complete: if one skips ahead, the missing
+ * messages are read from the store.
  *
- * <p>Any thread; nothing here blocks but the reading of a gap, which has a virtual thread of its
- * own. The one lock covers putting in order, encoding and handing over to the loops, so that what
- * is read from the store and what arrives live cannot overtake each other.
+ * <p>Thread-safe. Only gap fills block, each on its own virtual thread. A single lock covers
+ * ordering, encoding and dispatch to the loops, so that messages read from the store and live
+ * messages cannot overtake each other.
  */
 public final class RoomFeeds {
 
@@ -44,8 +44,8 @@ public final class RoomFeeds {
   private static final int PAGE = 200;
 
   /**
-   * Widest gap that is filled here, in messages. A wider one is left to the clients, who see the
-   * jump and sync at their own pace.
+   * The largest gap that the gateway fills, in messages. Larger gaps are left to the clients, which
+   * detect them and sync at their own pace.
    */
   private static final int MAX_GAP = 2_000;
 
@@ -71,8 +71,8 @@ public final class RoomFeeds {
   }
 
   /**
-   * Takes a hold on each room, and begins to subscribe to those that nobody held; see {@link
-   * RoomFeed#subscribed}. Each hold is given back with {@link #release}.
+   * Retains the feed of each room, and starts a bus subscription for each new feed (see {@link
+   * RoomFeed#subscribed}). Each feed must be released with {@link #release}.
    */
   List<RoomFeed> hold(Collection<RoomId> rooms) {
     List<RoomFeed> held = new ArrayList<>(rooms.size());
@@ -100,7 +100,7 @@ public final class RoomFeeds {
           .whenComplete(
               (done, failure) -> {
                 if (failure != null) {
-                  // The inbox subscribes as soon as it can and then tells of a possible loss.
+                  // The inbox subscribes as soon as it can and then reports a possible loss.
                   LOG.warn(
                       "{} rooms wait for their subscription: {}", fresh.size(), failure.toString());
                 }
@@ -110,7 +110,7 @@ public final class RoomFeeds {
     return held;
   }
 
-  /** Gives back holds. */
+  /** Releases retained feeds. */
   void release(Collection<RoomFeed> held) {
     for (RoomFeed feed : held) {
       feeds.computeIfPresent(
@@ -125,7 +125,10 @@ public final class RoomFeeds {
     }
   }
 
-  /** Tells where rooms stood in the store after their subscription was in place. */
+  /**
+   * Initializes feeds with room heads that were read from the store after the bus subscription was
+   * established.
+   */
   void settle(Map<RoomFeed, RoomHead> stored) {
     turn.lock();
     try {
@@ -141,7 +144,7 @@ public final class RoomFeeds {
     }
   }
 
-  /** Committed messages, as they were heard of. */
+  /** Accepts hints for committed messages, in arrival order. */
   void accept(List<Message> messages, Instant committedAt) {
     turn.lock();
     try {
@@ -152,7 +155,8 @@ public final class RoomFeeds {
           continue;
         }
         if (!message.revision().reactions().isEmpty()) {
-          // Told once more, long after its commit: whose reactions these are, the store knows.
+          // A message republished long after its commit. Read it from the store, which knows who
+          // reacted.
           if (feed.shouldReach(message.seq())) {
             closeGap(feed, ReconciledFor.GAP);
           }
@@ -173,7 +177,7 @@ public final class RoomFeeds {
     }
   }
 
-  /** A frame of the moment for everybody in a room. */
+  /** Sends an ephemeral frame to all local members of a room. */
   void tell(RoomFrame roomFrame) {
     RoomFeed feed = feeds.get(roomFrame.roomId());
     if (feed == null) {
@@ -189,20 +193,21 @@ public final class RoomFeeds {
     }
   }
 
-  /** A room that somebody here holds. */
+  /** Returns the feed of a room, or null if it is not retained. */
   @Nullable RoomFeed find(RoomId room) {
     return feeds.get(room);
   }
 
   /**
-   * Waits until the messages of a room were handed on up to one that the store has. Virtual thread.
+   * Blocks until the room's messages have been dispatched up to a stored {@code seq}. Call on a
+   * virtual thread.
    */
   void awaitTold(RoomFeed feed, long seq) throws InterruptedException {
     while (feed.position() < seq && feeds.get(feed.roomId()) == feed) {
       if (isMissing(feed, seq)) {
         fill(feed);
       } else {
-        Thread.sleep(LOOK_AGAIN); // somebody else fills the gap
+        Thread.sleep(LOOK_AGAIN); // another thread is filling the gap
       }
     }
   }
@@ -216,7 +221,7 @@ public final class RoomFeeds {
     }
   }
 
-  /** Every room here. */
+  /** Returns all rooms that have a feed. */
   List<RoomId> rooms() {
     return List.copyOf(feeds.keySet());
   }
@@ -226,10 +231,10 @@ public final class RoomFeeds {
   }
 
   /**
-   * Compares with the store.
+   * Compares the feeds with room heads read from the store.
    *
-   * @param certain whether what is missing is lost; otherwise it may be on its way, and counts as
-   *     lost if it is still missing at the next comparison
+   * @param certain whether missing messages are known to be lost. Otherwise they may be in transit,
+   *     and count as lost only if still missing at the next comparison.
    */
   void compare(Map<RoomId, RoomHead> stored, boolean certain) {
     turn.lock();
@@ -252,7 +257,7 @@ public final class RoomFeeds {
     virtualThreads.execute(() -> fill(feed));
   }
 
-  /** Virtual thread: reads what is missing until nothing is. */
+  /** Reads missing messages until the gap is closed. Runs on a virtual thread. */
   private void fill(RoomFeed feed) {
     Backoff backoff =
         new Backoff(Duration.ofMillis(50), Duration.ofSeconds(2), RandomGenerator.getDefault());
@@ -275,8 +280,8 @@ public final class RoomFeeds {
   }
 
   /**
-   * @param reactions who reacted to these messages before they came here
-   * @return whether the gap is closed
+   * @param reactions the reactions that these messages received before they reached this gateway
+   * @return true if the gap is closed
    */
   private boolean handOn(RoomFeed feed, List<Message> run, List<OwnReaction> reactions) {
     turn.lock();

@@ -6,16 +6,16 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A frame for everybody in a room on one event loop. Encoded once; the bytes are shared by all who
- * get them.
+ * A frame for all members of a room on one event loop. It is encoded once, and all recipients share
+ * the bytes.
  *
- * @param own what others get who reacted to the message before it came here
- * @param seq of a message; {@link #NOT_A_MESSAGE} otherwise. Goes to those only who have not yet
- *     had it
- * @param except a user who does not get it
- * @param committedAt when the message was committed; null for anything else
+ * @param own variants for users who reacted to the message before it reached this gateway
+ * @param seq the message's sequence number, or {@link #NOT_A_MESSAGE}. Only connections that are
+ *     behind it receive the frame.
+ * @param except a user to exclude
+ * @param committedAt when the message was committed, or null for other frames
  */
-@SuppressWarnings("ArrayRecordComponent") // roomFrames are handed on, never compared
+@SuppressWarnings("ArrayRecordComponent") // frames are never compared
 record RoomFrame(
     RoomId roomId,
     byte[] bytes,
@@ -24,7 +24,7 @@ record RoomFrame(
     @Nullable UserId except,
     @Nullable Instant committedAt) {
 
-  /** Greater than any {@code seq}, so that nobody has had it. */
+  /** Greater than any {@code seq}, so that every subscriber receives the frame. */
   static final long NOT_A_MESSAGE = Long.MAX_VALUE;
 
   static RoomFrame signal(RoomId roomId, byte[] bytes, @Nullable UserId except) {

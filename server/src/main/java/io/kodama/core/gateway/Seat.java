@@ -2,7 +2,7 @@ package io.kodama.core.gateway;
 
 import io.kodama.core.store.RoomHead;
 
-/** A connection's place in a room. On the event loop of the connection only. */
+/** A connection's subscription to a room. Confined to the connection's event loop. */
 public final class Seat {
 
   private final Connection connection;
@@ -12,7 +12,7 @@ public final class Seat {
   private int index;
 
   /**
-   * @param told where the room stood when the client took the seat; the live stream begins after it
+   * @param told the room head at the time of subscription; the live stream starts after it
    */
   Seat(Connection connection, RoomFeed feed, RoomHead told) {
     this.connection = connection;
@@ -29,7 +29,7 @@ public final class Seat {
     return feed;
   }
 
-  /** The newest {@code seq} that the client was told of. */
+  /** Returns the newest {@code seq} reported to the client when it subscribed. */
   long after() {
     return after;
   }
@@ -38,7 +38,7 @@ public final class Seat {
     return told;
   }
 
-  /** Where it stands in the list of its room. */
+  /** Returns the index in the room's subscription list. */
   int index() {
     return index;
   }

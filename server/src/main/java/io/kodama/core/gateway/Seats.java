@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The rooms that one connection sits in. Each seat stands for one hold of its feed, which is given
- * back with the seat. On the connection's loop.
+ * The room subscriptions of one connection. Each subscription owns one reference to its feed and
+ * releases it on removal. Confined to the connection's event loop.
  */
 final class Seats {
 
@@ -19,7 +19,7 @@ final class Seats {
   private final RoomFeeds feeds;
   private final Map<RoomId, Seat> taken = new HashMap<>(4);
 
-  /** Rooms that are being looked up to be added. */
+  /** Rooms whose membership is being verified before subscribing. */
   private final Set<RoomId> expected = new HashSet<>(1);
 
   Seats(Connection connection, LoopShard shard, RoomFeeds feeds) {
@@ -32,18 +32,18 @@ final class Seats {
     return taken.containsKey(room);
   }
 
-  /** The rooms, as they are now. */
+  /** Returns a snapshot of the subscribed rooms. */
   Set<RoomId> rooms() {
     return Set.copyOf(taken.keySet());
   }
 
-  /** Where the room stood when the client took its seat. */
+  /** Returns the room head at the time of subscription. */
   RoomHead told(RoomId room) {
     Seat seat = taken.get(room);
     return seat == null ? RoomHead.START : seat.told();
   }
 
-  /** No older than what the client was told of up to now. */
+  /** Returns a room head that is at least as new as everything sent to the client so far. */
   RoomHead known(RoomId room) {
     Seat seat = taken.get(room);
     return seat == null
@@ -54,24 +54,24 @@ final class Seats {
   }
 
   /**
-   * Takes a seat.
+   * Subscribes to a room.
    *
-   * @param feed held for the connection
+   * @param feed already retained for this connection
    */
   void take(RoomFeed feed, RoomHead stored) {
     taken.put(feed.roomId(), shard.seat(connection, feed, stored));
   }
 
-  /** The user is about to be in this room: it is being looked up. */
+  /** Marks a room as pending while the user's membership is verified. */
   void expect(RoomId room) {
     expected.add(room);
   }
 
   /**
-   * Takes a seat in a room that was expected.
+   * Subscribes to a pending room.
    *
-   * @return false when the user was removed meanwhile or sits in it already; the caller gives back
-   *     its hold
+   * @return false if the user has been removed or is already subscribed; the caller must then
+   *     release the feed
    */
   boolean takeExpected(RoomFeed feed, RoomHead stored) {
     if (!expected.remove(feed.roomId()) || taken.containsKey(feed.roomId())) {
@@ -81,7 +81,7 @@ final class Seats {
     return true;
   }
 
-  /** The user is no longer in this room; false when it was not. */
+  /** Unsubscribes from a room. Returns false if the connection was not subscribed. */
   boolean leave(RoomId room) {
     expected.remove(room);
     Seat seat = taken.remove(room);

@@ -19,8 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates {@code send} frames for the {@link Intake}, and what became of them into {@code ack}
- * and {@code error}. On the event loop of the connection.
+ * Submits {@code send} frames to the {@link Intake} and translates each outcome into an {@code ack}
+ * or {@code error} frame. Runs on the connection's event loop.
  */
 public final class Sender {
 
@@ -34,7 +34,10 @@ public final class Sender {
     this.gatewayId = gatewayId;
   }
 
-  /** The user of a connection: a member of the rooms that it sits in. */
+  /**
+   * The connection's user as an author. Room membership is taken from the connection's
+   * subscriptions.
+   */
   private record Seated(Connection connection, UserId userId, Draft.Origin origin, Archive archive)
       implements Author {
 

@@ -25,16 +25,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What members tell besides messages: that they type, which is only passed on; how far their device
- * has got, which spares them a notification; and how far they have read, which is stored first.
- * Read markers of all connections are stored together, one statement at a time; a marker that moves
- * again while it waits costs nothing more.
+ * Handles typing indicators, delivery receipts and read markers. Typing indicators are only
+ * forwarded. A delivery receipt records how far a device has received, which suppresses a
+ * notification. Read markers are stored before they are published. The markers of all connections
+ * are stored in batches, one statement at a time, and updates to a pending marker are coalesced.
  */
 final class Signals {
 
   private static final Logger LOG = LoggerFactory.getLogger(Signals.class);
 
-  /** Most markers that wait to be stored; past it, busy. */
+  /** Maximum number of pending read markers. Further markers are rejected as busy. */
   private static final int MAX_WAITING = 50_000;
 
   private static final int MARKS_AT_ONCE = 1_000;
@@ -57,7 +57,7 @@ final class Signals {
     this.virtualThreads = virtualThreads;
   }
 
-  /** Event loop. */
+  /** Runs on the event loop. */
   void typing(Connection connection, Identity identity, ClientFrame.Typing typing) {
     RoomId room = typing.roomId().orElse(null);
     if (room == null || !connection.isIn(room)) {
@@ -67,7 +67,7 @@ final class Signals {
     tell(new RoomSignal.Typing(room, identity.userId(), typing.isTyping()));
   }
 
-  /** Event loop. */
+  /** Runs on the event loop. */
   void read(Connection connection, Identity identity, ClientFrame.Read read) {
     RoomId room = read.roomId().orElse(null);
     if (room == null || !connection.isIn(room)) {
@@ -80,7 +80,7 @@ final class Signals {
     }
   }
 
-  /** Event loop. */
+  /** Runs on the event loop. */
   void delivered(Connection connection, Identity identity, ClientFrame.Delivered delivered) {
     RoomId room = delivered.roomId().orElse(null);
     if (room == null || !connection.isIn(room)) {
@@ -96,7 +96,7 @@ final class Signals {
     }
   }
 
-  /** Virtual thread, one at a time. */
+  /** Runs on a virtual thread, at most one at a time. */
   private void store() {
     Backoff backoff =
         new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5), RandomGenerator.getDefault());
@@ -123,7 +123,7 @@ final class Signals {
       storing.set(false);
     }
     if (!waiting.isEmpty() && !Thread.currentThread().isInterrupted()) {
-      storeSoon(); // one came between the last look and the end
+      storeSoon(); // a marker arrived after the last check
     }
   }
 
@@ -138,7 +138,7 @@ final class Signals {
     return marks;
   }
 
-  /** A signal is of the moment: one that is lost is not missed. */
+  /** Publishes a signal, best effort. Signals are ephemeral, so losing one is harmless. */
   private void tell(RoomSignal signal) {
     delivery
         .signal(signal)

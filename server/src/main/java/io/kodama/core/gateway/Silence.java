@@ -3,19 +3,21 @@ package io.kodama.core.gateway;
 import java.time.Duration;
 
 /**
- * How long the other end of a connection has said nothing, counted in the ticks of the event loop
- * that listens to it and not by a clock: when the loop itself stood still, the whole stop counts as
- * one tick, and nobody is taken for dead who merely was not listened to. On the connection's loop
- * only.
+ * Measures how long the peer of a connection has been idle. Time is counted in event loop ticks
+ * instead of by a clock: a stall of the loop counts as one tick, so a peer is not considered dead
+ * merely because its socket was not being read. Confined to the connection's event loop.
  */
 final class Silence {
 
-  /** What a tick calls for. */
+  /** The action required after a tick. */
   enum Due {
     NOTHING,
-    /** Quiet for a heartbeat: ask whether anybody is there. */
+    /** The peer has been idle for one heartbeat interval. Send a ping. */
     PING,
-    /** A heartbeat has passed since the ping, and at least one whole tick to hear the answer. */
+    /**
+     * One heartbeat interval has passed since the ping, including at least one full tick in which
+     * to receive the pong.
+     */
     CLOSE
   }
 
@@ -24,21 +26,21 @@ final class Silence {
   private int pingAt;
 
   /**
-   * @param heartbeat how long one may be silent before being asked; at least one tick
-   * @param number of the connection. The first ping comes early by up to half a heartbeat, so that
-   *     thousands who came in one moment are not asked in one moment for ever after.
+   * @param heartbeat the idle time before a ping; at least one tick
+   * @param number the connection number. It brings the first ping forward by up to half an
+   *     interval, so that thousands of connections opened together are not always pinged together.
    */
   Silence(Duration heartbeat, Duration tick, long number) {
     this.heartbeat = (int) Math.max(1, heartbeat.dividedBy(tick));
     this.pingAt = this.heartbeat - Math.floorMod(number, (this.heartbeat + 1) / 2);
   }
 
-  /** Something was heard. */
+  /** Resets the timer after inbound data. */
   void broken() {
     ticks = 0;
   }
 
-  /** Another tick has passed. */
+  /** Advances the timer by one tick. */
   Due tick() {
     ticks++;
     if (ticks == pingAt) {

@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The users whose presence one connection watches: its latest list. The first states are asked for
- * while changes come in already; a change wins over the older state. On the connection's loop.
+ * One connection's current presence subscription. Changes can arrive while the initial statuses are
+ * still being loaded; a change takes precedence over the older initial status. Confined to the
+ * connection's event loop.
  */
 final class Watch {
 
@@ -28,12 +29,12 @@ final class Watch {
     return connection;
   }
 
-  /** In the order asked for. */
+  /** Returns the watched users in request order. */
   Set<UserId> users() {
     return users;
   }
 
-  /** The states at the beginning. */
+  /** Sends the initial statuses. */
   void state(List<Status> statuses) {
     stated = true;
     for (Status status : statuses) {
@@ -51,7 +52,7 @@ final class Watch {
     tell(status);
   }
 
-  /** Nothing more is told. */
+  /** Stops sending updates. */
   void end() {
     ended = true;
   }

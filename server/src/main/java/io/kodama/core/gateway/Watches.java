@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who on this gateway watches whose presence. A user is watched in the system while somebody here
- * watches, whoever it is.
+ * The presence subscriptions of this gateway, by watched user. The gateway watches a user
+ * cluster-wide while at least one local connection does.
  */
 final class Watches {
 
@@ -29,12 +29,12 @@ final class Watches {
     this.presence = presence;
   }
 
-  /** Called once, before any watch. */
+  /** Must be called once, before the first subscription. */
   void open() {
     presence.onChange(this::change);
   }
 
-  /** Event loop of the connection: a new list replaces the old. */
+  /** Replaces a connection's subscription. Runs on the connection's event loop. */
   Watch replace(Connection connection, @Nullable Watch previous, Collection<UserId> users) {
     Watch watch = new Watch(connection, new LinkedHashSet<>(users));
     for (UserId user : watch.users()) {
@@ -69,7 +69,7 @@ final class Watches {
     return watch;
   }
 
-  /** Event loop of the connection. */
+  /** Runs on the connection's event loop. */
   void end(Watch watch) {
     watch.end();
     for (UserId user : watch.users()) {
@@ -86,7 +86,7 @@ final class Watches {
     }
   }
 
-  /** The adapter's thread. */
+  /** Runs on the presence adapter's thread. */
   private void change(Status status) {
     for (Watch watch : watchers.getOrDefault(status.userId(), Set.of())) {
       watch.connection().shard().execute(() -> watch.change(status));

@@ -28,11 +28,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * From an HTTP request to a WebSocket of our own: checks the handshake (RFC 6455, 4.2), answers it,
- * and takes the channel over from Vert.x. The one class that knows how that is done: {@code
- * toNetSocket} writes the 101 and takes the HTTP codec out of the pipeline, and whatever handlers
- * are left then are replaced by the four that a connection needs, which costs a fifth of the memory
- * of Vert.x's own WebSockets. Stateless; on the event loop of the request's connection.
+ * Upgrades an HTTP request to a raw Netty WebSocket: validates the handshake (RFC 6455, 4.2),
+ * responds, and takes the channel over from Vert.x. {@code toNetSocket} writes the 101 response and
+ * removes the HTTP codec from the pipeline. The remaining handlers are then replaced by the four
+ * that a connection needs, which uses a fifth of the memory of a Vert.x WebSocket. Stateless; runs
+ * on the event loop of the request's connection.
  */
 public final class WebSocketUpgrade {
 
@@ -42,8 +42,8 @@ public final class WebSocketUpgrade {
   private static final int KEY_BYTES = 16;
 
   /**
-   * Netty calls the socket full at the upper mark: what waits beyond it waits in the write queue,
-   * where it is counted and merged.
+   * Netty marks the channel unwritable at the high water mark. Further data stays in the write
+   * queue, where it is counted and merged.
    */
   private static final WriteBufferWaterMark WATER_MARK =
       new WriteBufferWaterMark(32 * 1024, 64 * 1024);
@@ -56,10 +56,10 @@ public final class WebSocketUpgrade {
     this.maxFrameBytes = maxFrameBytes;
   }
 
-  /** What is wrong with a handshake. */
+  /** The reason a handshake is rejected. */
   record Fault(int status, String text) {}
 
-  /** The fault of a request, or null when it may become a WebSocket. */
+  /** Returns the handshake error, or null if the request can be upgraded. */
   @Nullable Fault fault(HttpServerRequest request) {
     if (!HttpMethod.GET.equals(request.method()) || request.version() != HttpVersion.HTTP_1_1) {
       return new Fault(400, "A WebSocket begins with GET and HTTP/1.1.");
@@ -92,10 +92,10 @@ public final class WebSocketUpgrade {
   }
 
   /**
-   * Answers a request that has no fault and makes its channel a WebSocket.
+   * Responds to a valid handshake and converts the channel to a WebSocket.
    *
-   * @param connection makes the last handler of the pipeline
-   * @param failed called instead when the client was gone already
+   * @param connection creates the last handler of the pipeline
+   * @param failed called instead if the client has already disconnected
    */
   void take(
       HttpServerRequest request, Function<Channel, ChannelHandler> connection, Runnable failed) {

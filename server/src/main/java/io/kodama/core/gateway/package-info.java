@@ -1,21 +1,23 @@
 /**
- * Steps 1 and 5 of a message's path: holds the WebSockets, gives what clients send to the {@link
- * io.kodama.intake.Intake}, acks; and hands what was committed to every connection concerned.
+ * Steps 1 and 5 of the message path. The gateway holds the WebSockets, submits client messages to
+ * the {@link io.kodama.intake.Intake} and acknowledges them, and delivers committed messages to all
+ * affected connections.
  *
- * <p>In: {@link io.kodama.gateway.WebSocketUpgrade} takes a channel over from HTTP; {@link
- * io.kodama.gateway.Connection}, a state machine on its event loop, reads frames; {@link
- * io.kodama.gateway.Joiner} goes from hello to welcome; {@link io.kodama.gateway.Sender} from send
- * to ack.
+ * <p>Inbound: {@link io.kodama.gateway.WebSocketUpgrade} takes a channel over from HTTP. {@link
+ * io.kodama.gateway.Connection}, a state machine on its event loop, reads frames. {@link
+ * io.kodama.gateway.Joiner} handles hello and welcome, and {@link io.kodama.gateway.Sender} handles
+ * send and ack.
  *
- * <p>Out: {@link io.kodama.gateway.Deliveries} takes what the bus brings; {@link
- * io.kodama.gateway.RoomFeeds} puts each room's messages in order and fills what is missing from
- * the store; {@link io.kodama.gateway.LoopShard}, one for each event loop, puts the encoded bytes
- * into the {@link io.kodama.gateway.socket.WriteQueue} of everybody who has a {@link
- * io.kodama.gateway.Seat} in the room. {@link io.kodama.gateway.RoomChanges} and {@link
- * io.kodama.gateway.Reconciler} keep the seats as the store has them.
+ * <p>Outbound: {@link io.kodama.gateway.Deliveries} receives from the bus. {@link
+ * io.kodama.gateway.RoomFeeds} orders each room's messages and fills gaps from the store. {@link
+ * io.kodama.gateway.LoopShard}, one per event loop, adds the encoded bytes to the {@link
+ * io.kodama.gateway.socket.WriteQueue} of every connection that has a {@link
+ * io.kodama.gateway.Seat} for the room. {@link io.kodama.gateway.RoomChanges} and {@link
+ * io.kodama.gateway.Reconciler} keep the subscriptions consistent with the store.
  *
- * <p>Threads: callbacks on event loops here only. What blocks (tokens, the store) runs on virtual
- * threads and hands its result back with {@link io.kodama.gateway.LoopShard#execute}.
+ * <p>Threading: callbacks on event loops are used only in this package. Blocking work (token
+ * checks, store queries) runs on virtual threads and returns its result through {@link
+ * io.kodama.gateway.LoopShard#execute}.
  */
 @NullMarked
 package io.kodama.core.gateway;

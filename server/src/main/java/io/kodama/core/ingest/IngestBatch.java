@@ -5,26 +5,26 @@ import io.kodama.model.Refusal;
 import java.util.List;
 
 /**
- * Drafts taken together, in order. Settled once, after their outcome is committed; used by the
- * reader's thread.
+ * An ordered batch of drafts. Settled once, after its outcome is committed. Used by the reader's
+ * thread.
  */
 public interface IngestBatch {
 
-  /** In the order appended; may be empty. */
+  /** Returns the drafts in append order. May be empty. */
   List<Draft> drafts();
 
   /**
-   * The transaction is committed: nothing in this batch will be given out again, unless a crash or
-   * a lost connection comes within moments. Every draft not listed was stored (now or by an earlier
-   * attempt). Each refused one is reported to its sender, and an {@link Refusal#UNSTORABLE} one is
-   * first parked durably in the dead-letter queue with its reason.
+   * Acknowledges the batch after its transaction has committed. The batch is not redelivered unless
+   * a crash or connection loss follows immediately. Every draft that is not listed has been stored,
+   * by this or an earlier attempt. Each rejection is reported to the sender. An {@link
+   * Refusal#UNSTORABLE} draft is first written durably to the dead-letter queue, with its reason.
    */
   void settle(List<Refused> refused);
 
   /**
-   * A draft that did not become a message.
+   * A draft that was not stored.
    *
-   * @param detail for the operator: what the database said; never shown to users
+   * @param detail the database error, for the operator; never shown to users
    */
   record Refused(Draft draft, Refusal reason, String detail) {}
 }

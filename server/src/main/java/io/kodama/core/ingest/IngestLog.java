@@ -3,25 +3,25 @@ package io.kodama.core.ingest;
 import io.kodama.model.Draft;
 import java.util.concurrent.CompletionStage;
 
-/** The writing side of the ingest log: what the gateway and the API append to. */
+/** The producer side of the ingest log, used by the gateway and the API. */
 public interface IngestLog extends AutoCloseable {
 
   /**
-   * Appends a draft. Never blocks; called on any thread, event loops included. Drafts that one
-   * thread appends for one room keep their order, also across a reconnect to the broker. The stage
-   * always completes, normally, within the configured bound, with what became of the draft: also on
-   * shutdown ({@link Receipt.Busy}).
+   * Appends a draft without blocking. Callable from any thread, including event loops. Drafts that
+   * one thread appends for one room keep their order, even across a reconnect to the broker. The
+   * stage always completes normally within the configured timeout, including on shutdown ({@link
+   * Receipt.Busy}).
    */
   CompletionStage<Receipt> append(Draft draft);
 
-  /** How many partitions there are; fixed for the life of the log. */
+  /** Returns the number of partitions, which is fixed for the life of the log. */
   int partitions();
 
-  /** Whether appends are likely to be accepted now; for readiness. */
+  /** Returns true if appends are likely to be accepted. Used for readiness. */
   boolean isReady();
 
   /**
-   * Refuses what comes from now on, lets what is in flight finish within the configured bound.
+   * Rejects further appends and lets in-flight appends finish within the configured timeout.
    * Idempotent.
    */
   @Override

@@ -1,15 +1,15 @@
 package io.kodama.core.ingest;
 
-/** The reading side of the ingest log: what workers consume. */
+/** The consumer side of the ingest log, used by workers. */
 public interface IngestSource extends AutoCloseable {
 
-  /** How many partitions there are; fixed for the life of the log. */
+  /** Returns the number of partitions, which is fixed for the life of the log. */
   int partitions();
 
   /**
-   * Becomes a candidate for a partition. At most one open reader of a partition, in the whole
-   * cluster, is given drafts at a time; the others wait. Blocks while the broker is away; throws
-   * when interrupted.
+   * Opens a reader for a partition. Across the cluster, at most one open reader of a partition
+   * receives drafts at a time; the others stand by. Blocks while the broker is unavailable.
+   * Interruptible.
    */
   PartitionReader open(int partition) throws InterruptedException;
 

@@ -3,23 +3,22 @@ package io.kodama.core.ingest;
 import java.time.Duration;
 
 /**
- * One candidate for one partition. Used by one thread. What was taken and not settled when it
- * closes or its connection breaks goes back, in order, before anything later is given to another
- * reader.
+ * An active or standby reader of one partition. Not thread-safe. If it closes or loses its
+ * connection, unsettled drafts are requeued in order, ahead of all later drafts.
  */
 public interface PartitionReader extends AutoCloseable {
 
   /**
-   * Takes what is there, up to a bound, without waiting for more than the first: the oldest drafts
-   * not yet taken.
+   * Returns the oldest available drafts, waiting only for the first one.
    *
-   * @param maxDrafts soft bound: a stored frame is never cut, so a batch may exceed it by one frame
-   * @param wait how long to wait for the first draft; an empty batch when none came
-   * @throws ReaderClosedException when the connection behind it was lost; open a new one
+   * @param maxDrafts a soft limit: stored frames are never split, so a batch may exceed it by one
+   *     frame
+   * @param wait how long to wait for the first draft before returning an empty batch
+   * @throws ReaderClosedException if the connection was lost; open a new reader
    */
   IngestBatch take(int maxDrafts, Duration wait) throws InterruptedException;
 
-  /** Gives back what was taken and not settled. Idempotent. */
+  /** Requeues unsettled drafts. Idempotent. */
   @Override
   void close();
 }

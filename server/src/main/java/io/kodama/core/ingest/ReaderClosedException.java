@@ -2,9 +2,7 @@ package io.kodama.core.ingest;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The connection behind a reader is gone; everything it had not settled will be given out again.
- */
+/** Thrown when a reader has lost its connection. Its unsettled drafts will be redelivered. */
 public final class ReaderClosedException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

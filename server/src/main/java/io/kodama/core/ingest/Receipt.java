@@ -4,17 +4,16 @@ import io.kodama.model.Refusal;
 import java.time.Duration;
 
 /**
- * What became of an appended draft. The answer to the sender is computed from it by an exhaustive
- * switch.
+ * The outcome of appending a draft. An exhaustive switch maps it to the response for the sender.
  */
 public sealed interface Receipt {
 
-  /** The draft can no longer be lost: it survives the crash of any one component. */
+  /** The draft survives the crash of any single component. */
   record Durable() implements Receipt {}
 
   /**
-   * Not known to be durable: the window is full, the broker is away, or no confirm came in time. It
-   * may still arrive; the sender repeats it with the same {@code client_id}.
+   * The draft is not known to be durable: the window is full, the broker is unavailable, or the
+   * confirm timed out. It may still be stored. The sender retries with the same {@code client_id}.
    *
    * @param retryAfter how long the sender should wait
    */
@@ -24,9 +23,10 @@ public sealed interface Receipt {
     private static final int MAX_RETRY_MILLIS = 2000;
 
     /**
-     * The fuller the window, the later the retry: after 200 ms when empty, 2 s when full.
+     * Returns a receipt whose retry delay grows with the window's fill level, from 200 ms when
+     * empty to 2 s when full.
      *
-     * @param fill how full the window is, from 0
+     * @param fill the fill level, where 0 is empty
      */
     public static Busy at(double fill) {
       double millis = MIN_RETRY_MILLIS + Math.min(1, fill) * (MAX_RETRY_MILLIS - MIN_RETRY_MILLIS);
@@ -34,6 +34,6 @@ public sealed interface Receipt {
     }
   }
 
-  /** Only where durable means committed: the store refused it. */
+  /** The store rejected the draft. Occurs only in logs where durable means committed. */
   record Refused(Refusal reason) implements Receipt {}
 }

@@ -1,11 +1,9 @@
 /**
- * Port: the ingest log, the durable queue between the step that accepts a draft and the step that
- * stores it.
+ * The ingest log: the durable queue between accepting a draft and storing it.
  *
- * <p>Drafts of one room go to one partition and keep the order in which one caller appended them. A
- * draft is durable when its {@link io.kodama.ingest.Receipt} says so, and not before. Adapters:
- * {@code .memory} (durable when committed), {@code .rabbit} (durable when a quorum of brokers has
- * it).
+ * <p>All drafts of a room go to one partition and keep the order in which one caller appended them.
+ * A draft is durable only once its {@link io.kodama.ingest.Receipt} says so. Adapters: {@code
+ * .memory} (durable when committed) and {@code .rabbit} (durable when a quorum of brokers has it).
  */
 @NullMarked
 package io.kodama.core.ingest;

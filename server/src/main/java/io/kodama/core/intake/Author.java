@@ -7,34 +7,34 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who submits messages, as the entrance knows them. Asked on the thread that calls {@link
- * Intake#take}; an answer may block where that thread may.
+ * The sender of a message, as known to the entry point (WebSocket or HTTP). Methods are called on
+ * the thread that calls {@link Intake#take} and may block only if that thread may.
  */
 public interface Author {
 
   UserId userId();
 
-  /** The connection that hears of a late refusal; null when there is none. */
+  /** Returns the connection to notify of a later rejection, or null if there is none. */
   Draft.@Nullable Origin origin();
 
   /**
-   * Counts one message against the author's rate limit.
+   * Charges one message to the author's rate limit.
    *
-   * @return null when it may be sent now; otherwise how long until it may
+   * @return null if the message may be sent now, or else the time until it may
    */
   @Nullable Duration waitBeforeNext();
 
   boolean isMemberOf(RoomId room);
 
-  /** Whether a room is only there to be read. The author is a member. */
+  /** Returns true if a room is read-only. Called only for rooms of which the author is a member. */
   boolean isArchived(RoomId room);
 
   /**
-   * The newest message of a room that the author may have seen, as far as the entrance knows
-   * without asking anybody. The author is a member.
+   * Returns the newest sequence number that the author may have seen in a room, as far as the entry
+   * point knows without a query. Called only for rooms of which the author is a member.
    */
   long newestIn(RoomId room);
 
-  /** The author's messages that are on their way. */
+  /** Returns the queue that orders the author's in-flight messages. */
   Line line();
 }

@@ -2,9 +2,12 @@ package io.kodama.core.intake;
 
 import io.kodama.model.MessageKey;
 
-/** Whether what is accepted is stored soon enough for more to be accepted. */
+/** Decides whether accepted messages are being stored fast enough to accept more. */
 public interface Congestion {
 
-  /** Whether a message may go into the log now. On the thread that calls {@link Intake#take}. */
+  /**
+   * Returns true if a message may be appended to the log now. Called on the thread that calls
+   * {@link Intake#take}.
+   */
   boolean admits(MessageKey message);
 }

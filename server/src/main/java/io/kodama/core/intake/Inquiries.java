@@ -26,14 +26,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the store about the few messages that cannot be judged without it. Each question has a
- * virtual thread; a few are asked at once, the others wait, and past a bound the answer is busy.
- * Any thread.
+ * Validates the few messages that require a store query. Each query runs on a virtual thread.
+ * Concurrency is limited, and the outcome is busy if too many queries are waiting. Thread-safe.
  *
- * <p>What is refused for a reason that needs the store, or that is newer than the message may be,
- * is refused only when it is no repeat: whoever did not hear that a message was accepted repeats
- * it, and is promised the ack. A repeat is known by what is stored: one that comes while the first
- * still waits in the log may be refused, and the first becomes a message.
+ * <p>A message is rejected for a reason that needs the store, or that may have arisen after it was
+ * first sent, only if it is not a retry: a client that missed the ack retries and is guaranteed to
+ * get one. Retries are recognized by the stored message. A retry that arrives while the original is
+ * still in the log may therefore be rejected, although the original is stored.
  */
 final class Inquiries {
 
@@ -41,7 +40,7 @@ final class Inquiries {
   private static final int AT_ONCE = 8;
   private static final int MAX_WAITING = 1_000;
 
-  /** A store that does not answer for so long is away. */
+  /** The store is considered unavailable after this time. */
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
   private static final Duration RETRY = Duration.ofSeconds(1);
@@ -57,19 +56,19 @@ final class Inquiries {
   }
 
   /**
-   * Answers a message that is not taken any more.
+   * Rejects a message that is no longer acceptable, unless it is a retry of a stored message.
    *
-   * @param reason why
+   * @param reason the reason for the rejection
    */
   CompletionStage<Outcome> repeated(MessageKey message, Reason reason) {
     return ask(() -> refuseUnlessStored(message, reason), new Busy(RETRY));
   }
 
   /**
-   * Whether a message may go on its way: then there is no outcome yet. While the store is away it
-   * may; the worker leaves out of it what cannot be.
+   * Validates a message against the store. An empty result means that it may proceed. It also
+   * proceeds if the store is unavailable; the worker then drops the invalid parts.
    *
-   * @param newestSeq the newest message that the author is known to know of
+   * @param newestSeq the newest sequence number known to have reached the author
    */
   CompletionStage<Optional<Outcome>> check(
       MessageKey message, Submission submission, long newestSeq) {
@@ -81,7 +80,7 @@ final class Inquiries {
         .completeOnTimeout(Optional.empty(), PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Whether {@link #check} has anything to ask. */
+  /** Returns true if the submission needs {@link #check}. */
   static boolean areNeeded(Submission submission, long newestSeq) {
     return !submission.placement().isWithin(newestSeq)
         || !submission.fileIds().isEmpty()

@@ -28,15 +28,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes messages in, for every entrance of this process. Cheap checks come first; the log is asked
- * last, and its receipt decides. Any thread, event loops included: blocks only as far as the {@link
- * Author} does.
+ * Accepts messages from all entry points of this process. Cheap checks run first; the message is
+ * then appended to the log, whose receipt determines the outcome. Callable from any thread,
+ * including event loops: blocks only if the {@link Author} does.
  */
 public final class Intake {
 
   private static final Logger LOG = LoggerFactory.getLogger(Intake.class);
 
-  /** How long an author waits after the log failed in a way that it should not. */
+  /** The retry delay after an unexpected failure of the log. */
   private static final Duration RETRY = Duration.ofSeconds(1);
 
   private final IngestLog ingest;
@@ -59,9 +59,9 @@ public final class Intake {
   }
 
   /**
-   * Takes a message, or says why not. Messages that one thread submits for one room keep their
-   * order. The stage always completes, normally: at once when the message did not reach the log,
-   * otherwise on any thread, within the bounds of the store and the log.
+   * Accepts or rejects a message. Messages that one thread submits for one room keep their order.
+   * The stage always completes normally: immediately if the message did not reach the log,
+   * otherwise on any thread, within the timeouts of the store and the log.
    */
   public CompletionStage<Outcome> take(Submission submission, Author author) {
     Duration wait = author.waitBeforeNext();
@@ -87,7 +87,10 @@ public final class Intake {
     return append(message, submission, author);
   }
 
-  /** The few that the store has to be asked about, and those behind them, wait for their turn. */
+  /**
+   * Appends a message. One that needs a store query, and those behind it, go through the author's
+   * queue.
+   */
   private CompletionStage<Outcome> append(
       MessageKey message, Submission submission, Author author) {
     Line line = author.line();
@@ -116,7 +119,7 @@ public final class Intake {
     return outcome;
   }
 
-  /** Why a message is not taken any more that once was. */
+  /** Returns the reason to reject a message that was once acceptable, or null. */
   private static @Nullable Reason outdated(Submission submission) {
     String type = submission.messageType();
     if (type != null && MessageText.isReserved(type)) {

@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages of one author on their way to the log. One that the store has to be asked about
- * holds up those behind it, so that none overtakes another. Unbounded: the author's entrance stops
- * reading when too much has no answer. On the author's thread only.
+ * Keeps one author's messages in order on their way to the log. A message that needs a store query
+ * delays the messages behind it. Unbounded: the entry point stops reading when too many requests
+ * are outstanding. Confined to the author's thread.
  */
 public final class Line {
 
@@ -19,7 +19,7 @@ public final class Line {
   private boolean busy;
 
   /**
-   * @param thread runs what it is given on the thread that submits the author's messages, in order
+   * @param thread runs tasks in order on the thread that submits the author's messages
    */
   public Line(Executor thread) {
     this.thread = thread;
@@ -29,12 +29,12 @@ public final class Line {
     return thread;
   }
 
-  /** Whether a message may go at once. */
+  /** Returns true if a message may bypass the queue. */
   boolean isFree() {
     return !busy;
   }
 
-  /** Takes a step once those before it are done. */
+  /** Runs a step after all earlier steps have completed. */
   void add(Supplier<CompletionStage<?>> step) {
     if (waiting == null) {
       waiting = new ArrayDeque<>(2);

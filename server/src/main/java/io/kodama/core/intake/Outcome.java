@@ -6,26 +6,31 @@ import io.kodama.model.Refusal;
 import java.time.Duration;
 import java.time.Instant;
 
-/** What became of a submission. Each entrance answers it by an exhaustive switch. */
+/**
+ * The outcome of a submission. Each entry point maps it to a response with an exhaustive switch.
+ */
 public sealed interface Outcome {
 
   /**
-   * The message can no longer be lost.
+   * The message is durable.
    *
-   * @param timestamp when the server took it, milliseconds
+   * @param timestamp when the server accepted it, with millisecond precision
    */
   record Accepted(Instant timestamp) implements Outcome {}
 
-  /** Not known to be kept; the author repeats it with the same client id after so long. */
+  /**
+   * The message is not known to be durable. The author retries with the same client id after the
+   * delay.
+   */
   record Busy(Duration retryAfter) implements Outcome {}
 
-  /** Its author sends too fast, and may go on after so long. */
+  /** The author exceeded the rate limit and may continue after the delay. */
   record RateLimited(Duration retryAfter) implements Outcome {}
 
-  /** The same again would fare no better. */
+  /** The message is rejected, and a retry would be too. */
   record Refused(Reason reason) implements Outcome {}
 
-  /** Why a message is not taken. */
+  /** The reason for a rejection. */
   enum Reason {
     NOT_MEMBER("not a member of this room"),
     ARCHIVED("the room is archived: it can be read, but nobody writes in it"),
@@ -51,12 +56,12 @@ public sealed interface Outcome {
       this.text = text;
     }
 
-    /** The reason as its author reads it. */
+    /** Returns the error message shown to the author. */
     public String text() {
       return text;
     }
 
-    /** The same for what was found after the message had been accepted. */
+    /** Returns the reason for a rejection that occurred after the message was accepted. */
     public static Reason of(Refusal refusal) {
       return switch (refusal) {
         case NOT_MEMBER -> NOT_MEMBER;

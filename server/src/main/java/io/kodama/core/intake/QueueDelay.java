@@ -12,30 +12,33 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
- * How long what an entrance accepts takes until it comes back as a message, by partition. When the
- * store is slower than the gateways, drafts that were acked wait in the log, and everybody reads
- * later and later while all senders hear yes. So past a limit new ones are turned away, until what
- * waits is stored.
+ * Sheds load based on the delay between accepting a draft and receiving it back as a stored
+ * message, per partition. If the store is slower than the gateways, acknowledged drafts accumulate
+ * in the log and delivery latency grows without senders noticing. Beyond a limit, new drafts are
+ * therefore rejected until the backlog is stored.
  *
- * <p>Now and then a draft is timed, on this process' monotonic clock alone: clocks of other
- * machines have no say. A partition is late when the oldest timed draft is out for longer than the
- * limit, several behind it are too, <em>and</em> messages of the partition still arrive. While none
- * do, the store is away and not slow: then drafts are accepted as before, and wait.
+ * <p>Drafts are sampled periodically, using only this process's monotonic clock. A partition is
+ * overloaded when its oldest sample has been outstanding for longer than the limit, several later
+ * samples are outstanding too, <em>and</em> its messages are still arriving. If none arrive, the
+ * store is unavailable, not slow, and drafts are still accepted and queued.
  *
- * <p>One in a while is let in also when the partition is late, so that the end is noticed. A timed
- * draft that never comes back, because its room has nobody here any more, is forgotten with the
- * next one that does: a partition is stored in order.
+ * <p>Samples are admitted even when the partition is overloaded, so that recovery is detected. A
+ * sample may never return if its room no longer has local members. It is discarded when a later
+ * sample returns, because a partition is stored in order.
  *
- * <p>Any thread; short locks, one for each partition.
+ * <p>Thread-safe, with one briefly held lock per partition.
  */
 public final class QueueDelay implements Congestion {
 
-  /** Timed drafts of a partition that are remembered: twice the limit at the pace of timing. */
+  /** Samples kept per partition. At the sampling rate, they span twice the limit. */
   private static final int REMEMBERED = 32;
 
   private static final int TIMED_IN_LIMIT = REMEMBERED / 2;
 
-  /** So many must be out for the oldest to mean anything: a few may never come back. */
+  /**
+   * Minimum number of outstanding samples for the oldest to be significant, since a few may never
+   * return.
+   */
   private static final int ENOUGH = TIMED_IN_LIMIT / 2;
 
   private record Timed(MessageKey message, long sinceNanos) {}
@@ -46,9 +49,9 @@ public final class QueueDelay implements Congestion {
   private final LongSupplier nanoTime;
 
   /**
-   * @param partitions of the ingest log
-   * @param limit how long a draft may take
-   * @param alive for how long after its last message a partition counts as being stored
+   * @param partitions the partition count of the ingest log
+   * @param limit the maximum delay of a draft
+   * @param alive how long after its last message a partition still counts as making progress
    * @param nanoTime {@link System#nanoTime}
    */
   public QueueDelay(int partitions, Duration limit, Duration alive, LongSupplier nanoTime) {
@@ -64,12 +67,12 @@ public final class QueueDelay implements Congestion {
     return of(message.roomId()).admits(message, nanoTime.getAsLong());
   }
 
-  /** A message has come from the store. */
+  /** Records that a stored message has arrived. */
   public void arrived(MessageKey message) {
     of(message.roomId()).arrived(message, nanoTime.getAsLong());
   }
 
-  /** The timed drafts that are out for so long at least. */
+  /** Returns the samples that have been outstanding for at least the given time. */
   List<MessageKey> out(Duration atLeast) {
     long since = nanoTime.getAsLong() - atLeast.toNanos();
     return Arrays.stream(partitions).flatMap(partition -> partition.out(since).stream()).toList();
@@ -107,12 +110,12 @@ public final class QueueDelay implements Congestion {
           && now - lastArrivalNanos < aliveNanos;
     }
 
-    /** What was timed before is behind it too, or never comes. */
+    /** Also removes earlier samples, which are either stored too or will never return. */
     synchronized void arrived(MessageKey message, long now) {
       lastArrivalNanos = now;
       if (out.stream().anyMatch(timed -> timed.message().equals(message))) {
         while (!out.removeFirst().message().equals(message)) {
-          // Until it is the one itself.
+          // Remove samples up to and including this one.
         }
       }
     }

@@ -14,17 +14,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * {@link QueueDelay} for an entrance that nobody tells what was stored, and whose threads may wait:
- * one of them asks the store now and then, and only about drafts that are late already. As long as
- * the store answers, what it does not have yet is late, whatever the reason.
+ * A {@link QueueDelay} for an entry point that is not notified of stored messages and whose threads
+ * may block. Periodically, one caller queries the store, only for drafts that are already delayed.
+ * While the store responds, any draft that it lacks counts as delayed, whatever the cause.
  */
 public final class StoredDelay implements Congestion {
 
   private static final Duration ALWAYS = Duration.ofDays(10_000);
 
   /**
-   * A store that does not answer for so long is away. Whoever asks has a message to send: were they
-   * held up for longer, they would give up and repeat it.
+   * The store is considered unavailable after this time. The querying thread is sending a message,
+   * and its client would time out and retry after a longer wait.
    */
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
@@ -33,15 +33,15 @@ public final class StoredDelay implements Congestion {
   private final LongSupplier nanoTime;
   private final Duration storeTimeout;
 
-  /** A draft that takes longer is looked for, so often. */
+  /** The polling interval, and the minimum age of the drafts that are polled for. */
   private final Duration pace;
 
   private final AtomicLong askedNanos;
   private volatile boolean isAway;
 
   /**
-   * @param partitions of the ingest log
-   * @param limit how long a draft may take
+   * @param partitions the partition count of the ingest log
+   * @param limit the maximum delay of a draft
    * @param nanoTime {@link System#nanoTime}
    */
   public StoredDelay(int partitions, Duration limit, MessageStore messages, LongSupplier nanoTime) {
@@ -58,7 +58,7 @@ public final class StoredDelay implements Congestion {
     this.delay = new QueueDelay(partitions, limit, ALWAYS, nanoTime);
     this.messages = messages;
     this.nanoTime = nanoTime;
-    this.pace = limit.dividedBy(4); // short enough for nothing that was stored to seem late
+    this.pace = limit.dividedBy(4); // short enough that a stored draft never appears delayed
     this.askedNanos = new AtomicLong(nanoTime.getAsLong());
   }
 
@@ -83,7 +83,7 @@ public final class StoredDelay implements Congestion {
       if (!(e.getCause() instanceof StoreUnavailableException)) {
         throw new IllegalStateException("nobody can say which messages are stored", e);
       }
-      isAway = true; // what was accepted waits for its return
+      isAway = true; // accepted drafts stay queued until the store is back
     } catch (TimeoutException e) {
       isAway = true;
     } catch (InterruptedException e) {

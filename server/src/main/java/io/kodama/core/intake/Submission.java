@@ -10,16 +10,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message as its author sent it; nothing but its ids is checked yet.
+ * A message as its author sent it. Only its ids have been validated.
  *
- * @param roomId null when it names a room that cannot exist
- * @param clientId the author's own id for it; with room and author it identifies the message
- *     forever
+ * @param roomId null if the room id is invalid
+ * @param clientId the author's id for the message; with the room and the author, it identifies the
+ *     message permanently
  * @param messageType null for {@link MessageText#DEFAULT_TYPE}
- * @param content may be empty where there are files
- * @param placement which messages it answers, if there are such
- * @param fileIds of files that wait for it in the room, if there are such
- * @param buttons below it; whoever takes it in knows that its author may give such
+ * @param content may be empty if there are files
+ * @param placement the messages it replies to, if any
+ * @param fileIds the uploaded files to attach, if any
+ * @param buttons the buttons shown below it; the caller has checked that the author may add them
  */
 public record Submission(
     @Nullable RoomId roomId,
@@ -30,7 +30,7 @@ public record Submission(
     List<FileId> fileIds,
     List<Button> buttons) {
 
-  /** One without buttons. */
+  /** Creates a submission without buttons. */
   public Submission(
       @Nullable RoomId roomId,
       UUID clientId,
@@ -41,7 +41,7 @@ public record Submission(
     this(roomId, clientId, messageType, content, placement, fileIds, List.of());
   }
 
-  /** One without files. */
+  /** Creates a submission without files. */
   public Submission(
       @Nullable RoomId roomId,
       UUID clientId,
@@ -51,7 +51,7 @@ public record Submission(
     this(roomId, clientId, messageType, content, placement, List.of());
   }
 
-  /** Whether it says nothing besides its files. */
+  /** Returns true if the message has files and no text. */
   boolean isFilesOnly() {
     return !fileIds.isEmpty() && (content.isEmpty() || MessageText.isBlank(messageType, content));
   }

@@ -1,10 +1,9 @@
 /**
- * The one way in for a message, whichever entrance it comes through: {@link
- * io.kodama.intake.Intake} checks its rate, its form and its author's membership, turns it away
- * while the store is behind, appends it to the ingest log and says what became of it. Entrances
- * (WebSocket, HTTP) translate their own words into a {@link io.kodama.intake.Submission} and an
- * {@link io.kodama.intake.Outcome} back into theirs, and have no rule of their own about what may
- * be sent.
+ * The single path by which messages enter the system. {@link io.kodama.intake.Intake} checks the
+ * rate limit, the content and the author's membership, sheds load while the store is behind,
+ * appends the message to the ingest log and reports the outcome. The entry points (WebSocket, HTTP)
+ * only translate requests into a {@link io.kodama.intake.Submission} and an {@link
+ * io.kodama.intake.Outcome} into a response. They have no validation rules.
  */
 @NullMarked
 package io.kodama.core.intake;

@@ -3,13 +3,15 @@ package io.kodama.core.live;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Whether a room keeps an event for those who come later. */
+/** Whether a room retains a live event for later subscribers. */
 public enum Keep {
-  /** It passes by. */
+  /** The event is transient. */
   NO,
-  /** The newest of its name, for a day. */
+  /** The newest event of each name is retained for a day. */
   LAST,
-  /** The newest of its name from each connection, until that ends. */
+  /**
+   * The newest event of each name from each connection is retained until that connection closes.
+   */
   HERE;
 
   private final String wire = name().toLowerCase(Locale.ROOT);
@@ -18,7 +20,7 @@ public enum Keep {
     return wire;
   }
 
-  /** What a client wrote; {@link #NO} cannot be written. */
+  /** Parses the value sent by a client. {@link #NO} has no wire form. */
   public static Optional<Keep> parse(String text) {
     return text.equals(LAST.wire)
         ? Optional.of(LAST)

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What one room keeps: the newest of each value, the one that was set last at the end. Past its
- * bounds the oldest goes. Not thread-safe.
+ * The retained live event values of one room, ordered from least to most recently set. The oldest
+ * values are evicted when a limit is exceeded. Not thread-safe.
  */
 public final class KeptValues {
 
-  /** For how long a value lives that belongs to no connection. */
+  /** The lifetime of a value that is not tied to a connection. */
   public static final Duration LIFE = Duration.ofDays(1);
 
   private record Kept(LiveEvent event, long sinceNanos) {}
@@ -23,7 +23,7 @@ public final class KeptValues {
   private long bytes;
 
   /**
-   * @param maxBytes of data
+   * @param maxBytes the maximum total bytes of event data
    */
   public KeptValues(int maxNames, int maxBytes) {
     this.maxNames = maxNames;
@@ -31,7 +31,7 @@ public final class KeptValues {
   }
 
   /**
-   * Keeps an event, or takes away what it takes away.
+   * Stores an event's value, or removes the value if the event is a removal.
    *
    * @param now {@link System#nanoTime}
    */
@@ -59,12 +59,12 @@ public final class KeptValues {
     return values.isEmpty();
   }
 
-  /** Bytes of data. */
+  /** Returns the total bytes of event data. */
   public long bytes() {
     return bytes;
   }
 
-  /** The values that still live, the oldest first. */
+  /** Returns the unexpired values, oldest first. */
   public List<LiveEvent> list(long now) {
     values
         .values()

@@ -5,54 +5,53 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Events between the servers that have somebody watching, and what rooms keep of them. No call
- * blocks; any thread.
+ * Distributes live events to the servers that have subscribers, and stores each room's retained
+ * values. Thread-safe and non-blocking.
  *
- * <p>Events of one publisher arrive in the order published. What is lost on the way is not told
- * again, but for what is kept: after a possible loss each room's {@link Receiver#onState} says anew
- * how it stands.
+ * <p>Events of one publisher arrive in order. Lost events are not redelivered, but after a possible
+ * loss {@link Receiver#onState} delivers each room's retained values again.
  */
 public interface LiveBus extends AutoCloseable {
 
-  /** Called once, before any room is watched. */
+  /** Must be called once, before the first subscription. */
   void open(Receiver receiver);
 
   /**
-   * From now on this server hears the room's events, and first how it stands. Calls for one room
-   * come one after the other.
+   * Subscribes this server to a room. It receives the room's current state first, then its events.
+   * Calls for one room must not overlap.
    *
-   * @param watchers connections here that watch it
+   * @param watchers the number of local subscribers
    */
   void watch(RoomId room, int watchers);
 
   void unwatch(RoomId room);
 
-  /** There is another number of connections here that watch the room. */
+  /** Updates the number of local subscribers of a room. */
   void count(RoomId room, int watchers);
 
   /**
-   * Hands events to every server that watches their rooms, and keeps what is to be kept. An
-   * exceptional end means that they may be lost.
+   * Sends events to every server that subscribes to their rooms, and updates the retained values.
+   * If the stage fails, the events may be lost.
    */
   CompletionStage<Void> publish(List<LiveEvent> events);
 
-  /** Leaves: no further call to the receiver. Idempotent. */
+  /** Leaves the bus. The receiver is not called again. Idempotent. */
   @Override
   void close();
 
   /**
-   * What a server hears; short calls that do not block. Calls about one room come one after the
-   * other, and events after a state are newer than it.
+   * Callbacks for a subscribed server. They must be short and non-blocking. Calls for one room
+   * never overlap, and events that follow a state are newer than it.
    */
   interface Receiver {
 
     void onEvents(List<LiveEvent> events);
 
     /**
-     * How a room stands.
+     * Delivers the current state of a room.
      *
-     * @param kept the oldest first
-     * @param elsewhere connections to other servers that watch it
+     * @param kept the retained values, oldest first
+     * @param elsewhere the number of subscribers on other servers
      */
     void onState(RoomId room, List<LiveEvent> kept, int elsewhere);
 

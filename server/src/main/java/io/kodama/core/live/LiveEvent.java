@@ -4,14 +4,14 @@ import io.kodama.model.RoomId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event as everybody gets it.
+ * A live event as delivered to subscribers.
  *
- * @param from the connection that it came from; null for the backend
- * @param dataBytes length of its data; 0 when it takes away what was kept
- * @param frame the UTF-8 of one JSON object without line feeds, shared and not to be changed
+ * @param from the publishing connection; null for the backend
+ * @param dataBytes the length of its data; 0 if it removes a retained value
+ * @param frame one JSON object in UTF-8 without line feeds; shared, and must not be modified
  * @param missed the number of dropped events that the frame reports; 0 if it reports none
  */
-@SuppressWarnings("ArrayRecordComponent") // events are handed on, never compared
+@SuppressWarnings("ArrayRecordComponent") // events are never compared
 public record LiveEvent(
     RoomId roomId,
     String name,
@@ -26,10 +26,10 @@ public record LiveEvent(
     this(roomId, name, keep, from, dataBytes, frame, 0);
   }
 
-  /** The value of a room that an event is the newest of; {@code from} only where each has one. */
+  /** Identifies a retained value. {@code from} is set only for per-connection values. */
   public record Key(RoomId roomId, String name, @Nullable String from) {}
 
-  /** Whether it takes away what was kept. */
+  /** Returns true if this event removes a retained value. */
   public boolean isGone() {
     return dataBytes == 0;
   }

@@ -1,10 +1,10 @@
 /**
- * Port: what passes in a room and is not kept, such as prices, positions and hearts, on its way to
- * the servers on which somebody watches that room.
+ * The bus for live events: data that is not stored, such as prices, positions and floating
+ * reactions. It carries them to the servers that have subscribers of the room.
  *
- * <p>An event is at most once, and no message: it never meets the ingest log or the store. Of those
- * that say so a room keeps the newest value of each name, which may be lost without harm. Adapters:
- * {@code .memory}, {@code .redis}.
+ * <p>Events are delivered at most once. They are not messages and never reach the ingest log or the
+ * store. On request, a room retains the newest value of each event name; losing these values is
+ * harmless. Adapters: {@code .memory}, {@code .redis}.
  */
 @NullMarked
 package io.kodama.core.live;

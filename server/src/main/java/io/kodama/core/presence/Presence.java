@@ -10,72 +10,74 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sessions and online states. Any thread; no call blocks but {@link #close}. Every stage completes
- * within a few seconds, after {@link #close} exceptionally.
+ * Tracks connection sessions and online status. Thread-safe; only {@link #close} blocks. Every
+ * stage completes within a few seconds, and exceptionally after {@link #close}.
  *
- * <p>What {@link #statuses} answers and what the listener is told come from one thread, one at a
- * time, in the order in which the states were read: who acts on both right there, or keeps that
- * order, never puts an older state in the place of a newer one.
+ * <p>Results of {@link #statuses} and listener calls are delivered on one thread, one at a time, in
+ * the order in which the statuses were read. A caller that applies both on that thread, or
+ * preserves their order, never overwrites a newer status with an older one.
  */
 public interface Presence extends AutoCloseable {
 
   /**
-   * Starts a session. A session of the same user and device, on whichever gateway, is replaced;
-   * more devices than the configured maximum are refused. The adapter renews the lease until {@link
+   * Starts a session. It replaces any session of the same user and device on any gateway. A device
+   * beyond the configured maximum is rejected. The adapter renews the lease until {@link
    * #disconnect}.
    *
-   * <p>Nobody is kept from chatting because the keeper of the states is away: the session is {@link
-   * Connected.Live} all the same, and is registered when the keeper is back, the one that was
-   * connected last winning. Until then its user may seem offline, the maximum is not enforced, and
-   * only a session of this same process is known to be replaced. Never completes exceptionally
-   * before {@link #close}.
+   * <p>An outage of the presence store does not prevent chatting: the result is still {@link
+   * Connected.Live}, and the session is registered when the store is back, with the most recently
+   * connected one winning. Until then the user may appear offline, the maximum is not enforced, and
+   * only a replaced session of this same process is detected. Never completes exceptionally before
+   * {@link #close}.
    */
   CompletionStage<Connected> connect(Session session);
 
   /**
-   * Ends a session, unless it was replaced meanwhile; the user goes offline after the grace if it
-   * was the last. That needs nobody: when the process that saw it dies, the others make it so.
+   * Ends a session, unless it has been replaced. If it was the user's last, the user goes offline
+   * after the grace period. If this process dies first, the other processes complete the
+   * transition.
    */
   void disconnect(Session session);
 
   /**
-   * The state of each user, in the order asked; unknown users are offline. Completes exceptionally
-   * when the keeper of the states is away.
+   * Returns the status of each user, in request order. Unknown users are offline. Completes
+   * exceptionally if the presence store is unavailable.
    *
-   * @param users any number, of which thousands cost one round trip
+   * @param users any number; thousands cost one round trip
    */
   CompletionStage<List<Status>> statuses(Collection<UserId> users);
 
   /**
-   * From the completion on, changes of these users reach the listener. A set, not a count.
+   * Subscribes the listener to changes of these users, effective on completion. Subscriptions are a
+   * set and are not reference-counted.
    *
-   * <p>While the keeper of the states is away it completes all the same, as there are no changes to
-   * see; when it is back, the listener is told where the states differ from what was told or
-   * answered before. Never completes exceptionally before {@link #close}.
+   * <p>Also completes normally while the presence store is unavailable, since no changes occur
+   * then. When it is back, the listener receives every status that differs from what was last
+   * reported or returned. Never completes exceptionally before {@link #close}.
    */
   CompletionStage<Void> watch(Collection<UserId> users);
 
-  /** From now on changes of these users are not told, but those being told at this moment. */
+  /** Unsubscribes from these users. Changes that are already being delivered may still arrive. */
   void unwatch(Collection<UserId> users);
 
   /**
-   * Set once, before the first watch. Called on the adapter's thread: short, never blocking.
-   * Changes of one user within a fifth of a second are told as one, the latest state; if that was
-   * the last one told or answered, possibly not at all.
+   * Sets the listener, once, before the first subscription. It is called on the adapter's thread
+   * and must be short and non-blocking. Changes of one user within 200 ms are coalesced into the
+   * latest status, which may be omitted if it equals the one last reported or returned.
    */
   void onChange(Consumer<Status> listener);
 
   /**
-   * How many users are online in the whole system, give or take those who came and went in the last
-   * second. Completes exceptionally when the keeper of the states is away.
+   * Returns the number of online users in the cluster, accurate except for changes in the last
+   * second. Completes exceptionally if the presence store is unavailable.
    */
   CompletionStage<Long> onlineUsers();
 
   boolean isReady();
 
   /**
-   * Ends this process's part: sessions not ended before are left to their grace. Blocks for two
-   * seconds at most; idempotent.
+   * Stops this process's participation. Its remaining sessions end after the grace period. Blocks
+   * for at most two seconds. Idempotent.
    */
   @Override
   void close();
@@ -88,22 +90,22 @@ public interface Presence extends AutoCloseable {
    */
   record Session(UserId userId, DeviceId deviceId, String gatewayId, long connectionId) {
 
-    /** What others may call it. */
+    /** Returns the public id of the session. */
     public String id() {
       return gatewayId + ":" + connectionId;
     }
   }
 
   /**
-   * @param lastSeen when the user was last online, null when not known; for an online user, now or
-   *     a moment ago
+   * @param lastSeen when the user was last online, or null if unknown; for an online user,
+   *     approximately now
    */
   record Status(UserId userId, boolean online, @Nullable Instant lastSeen) {}
 
-  /** What {@link #connect} did. */
+  /** The result of {@link #connect}. */
   sealed interface Connected {
 
-    /** The session is live; the one it replaced, if any, is to be closed by its gateway. */
+    /** The session is live. The session it replaced, if any, must be closed by its gateway. */
     record Live(@Nullable Session replaced) implements Connected {}
 
     record TooManyDevices(int maximum) implements Connected {}

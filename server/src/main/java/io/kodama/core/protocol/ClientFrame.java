@@ -12,15 +12,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A frame from a client, checked for form. A room id that no room can have is empty: to its sender
- * it is a room like any other that it is not a member of.
+ * A syntactically valid frame from a client. An invalid room id is parsed as empty and is treated
+ * like any room of which the sender is not a member.
  */
 public sealed interface ClientFrame {
 
   /**
-   * @param batch whether the client takes several objects in one frame
-   * @param changes whether it wants to hear of changes of messages
-   * @param people whether it wants to hear when somebody's name or profile changes
+   * @param batch whether the client accepts several objects in one frame
+   * @param changes whether it subscribes to message changes
+   * @param people whether it subscribes to changes of users' names and profiles
    * @param features the requested features that this server supports
    */
   record Hello(
@@ -33,11 +33,11 @@ public sealed interface ClientFrame {
       implements ClientFrame {}
 
   /**
-   * @param clientText the client id as it was sent, for the answer: its letters may be capitals
-   * @param content any text; its length and characters are not checked yet
-   * @param messageType as it was sent, not checked yet; null when there was none
-   * @param placement as it was sent: nobody knows yet whether there are such messages
-   * @param fileIds the same of files
+   * @param clientText the client id as sent, possibly in upper case, to echo in the response
+   * @param content any text; its length and characters are not yet validated
+   * @param messageType as sent and not yet validated; null if absent
+   * @param placement as sent; the referenced messages may not exist
+   * @param fileIds as sent; the files may not exist
    */
   record Send(
       UUID clientId,
@@ -49,12 +49,12 @@ public sealed interface ClientFrame {
       List<FileId> fileIds)
       implements ClientFrame {}
 
-  /** A question about the past of a room. */
+  /** A request for the history of a room. */
   sealed interface Question extends ClientFrame {
 
     Optional<RoomId> roomId();
 
-    /** The room id as it was sent, for the answer. */
+    /** Returns the room id as sent, to echo in the response. */
     String roomText();
   }
 
@@ -62,7 +62,7 @@ public sealed interface ClientFrame {
       implements Question {}
 
   /**
-   * @param minSeq leaves out older messages
+   * @param minSeq excludes older messages
    */
   record SyncChanges(
       Optional<RoomId> roomId, String roomText, long afterRev, long minSeq, int limit)
@@ -70,7 +70,10 @@ public sealed interface ClientFrame {
 
   record Read(Optional<RoomId> roomId, long seq) implements ClientFrame {}
 
-  /** The device shows the room's messages up to one, or can tell its user of them by itself. */
+  /**
+   * The device has shown the room's messages up to this one, or can notify its user of them
+   * locally.
+   */
   record Delivered(Optional<RoomId> roomId, long seq) implements ClientFrame {}
 
   record Typing(Optional<RoomId> roomId, boolean isTyping) implements ClientFrame {}
@@ -79,37 +82,37 @@ public sealed interface ClientFrame {
 
   record Ping() implements ClientFrame {}
 
-  /** About events of the moment. */
+  /** A frame about live events. */
   sealed interface Live extends ClientFrame {}
 
   /**
-   * @param roomIds as they were sent, each once
+   * @param roomIds as sent, without duplicates
    */
   record Watch(List<String> roomIds) implements Live {}
 
   /**
-   * An event; its name and size are not checked yet.
+   * A live event whose name and size are not yet validated.
    *
-   * @param roomText the room id as it was sent, for the answer
+   * @param roomText the room id as sent, to echo in the response
    */
   record Event(Optional<RoomId> roomId, String roomText, String name, RawJson data, Keep keep)
       implements Live {}
 
   /**
-   * Not a frame of this protocol.
+   * A frame that violates the protocol.
    *
-   * @param clientId the id of the message it was about, if it could be read
-   * @param event the room and name of the event that it was about
+   * @param clientId the client id of the message concerned, if it could be read
+   * @param event the room and name of the event concerned
    */
   record Malformed(String reason, @Nullable String clientId, @Nullable Named event)
       implements ClientFrame {
 
-    /** One that was about no event. */
+    /** Creates a malformed frame that does not concern an event. */
     public Malformed(String reason, @Nullable String clientId) {
       this(reason, clientId, null);
     }
   }
 
-  /** What an answer to a bad event repeats of it, as far as it could be read. */
+  /** The fields of an invalid event that the error response echoes, if they could be read. */
   record Named(@Nullable String roomText, @Nullable String name) {}
 }

@@ -24,8 +24,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one frame. Never throws: what is not a frame is {@link ClientFrame.Malformed}. Unknown
- * fields are ignored, nested ones too, within a bound of depth.
+ * Parses client frames. Never throws: invalid input yields {@link ClientFrame.Malformed}. Unknown
+ * fields are ignored, including nested ones up to a maximum depth.
  */
 public final class ClientFrameParser {
 
@@ -42,7 +42,7 @@ public final class ClientFrameParser {
 
   private ClientFrameParser() {}
 
-  /** A field that is absent or of another kind than the frame needs. */
+  /** Thrown for a field that is missing or has the wrong type. */
   private static final class BadField extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -51,7 +51,7 @@ public final class ClientFrameParser {
     }
   }
 
-  /** Reads the bytes of one text frame. */
+  /** Parses the payload of one text frame. */
   public static ClientFrame parse(byte[] frame) {
     Map<String, Object> fields;
     try {
@@ -185,7 +185,7 @@ public final class ClientFrameParser {
     return writable(text(fields, "room_id"), "room_id");
   }
 
-  /** A text that an answer can repeat. */
+  /** Checks that a text can be echoed in a response. */
   private static String writable(String text, String name) throws BadField {
     if (MessageText.check(null, text) == MessageText.Check.NOT_TEXT) {
       throw new BadField(name + " holds a NUL or a lone surrogate");
@@ -248,7 +248,7 @@ public final class ClientFrameParser {
     return fields.get("client_id") instanceof String id && uuid(id).isPresent() ? id : null;
   }
 
-  /** Reads the canonical form, in small or capital letters, and no other. */
+  /** Parses only the canonical UUID form, in either case. */
   private static Optional<UUID> uuid(String text) {
     if (text.length() != UUID_LENGTH) {
       return Optional.empty();
@@ -292,7 +292,7 @@ public final class ClientFrameParser {
     return RawJson.of(frame, from, (int) parser.currentLocation().getByteOffset());
   }
 
-  /** The values that frames are made of; anything else is as good as absent. */
+  /** Reads a value of a type that frames use. Any other value is treated as absent. */
   private static @Nullable Object value(JsonParser parser) throws IOException {
     return switch (parser.nextToken()) {
       case VALUE_STRING -> parser.getText();

@@ -2,29 +2,33 @@ package io.kodama.core.protocol;
 
 import java.util.Locale;
 
-/** Every {@code code} of an {@code error} frame; the wire form is the name in lower case. */
+/** The {@code code} values of an {@code error} frame. The wire form is the name in lower case. */
 public enum ErrorCode {
-  /** The frame is not what the protocol says. */
+  /** The frame violates the protocol. */
   BAD_REQUEST,
   /**
-   * Not a member of that room, or there is no such room: the two cannot be told apart from outside.
+   * The user is not a member of the room, or the room does not exist. The two cases are
+   * indistinguishable to the client.
    */
   NOT_MEMBER,
-  /** The content is longer than allowed. */
+  /** The content exceeds the size limit. */
   TOO_LARGE,
-  /** Too fast; {@code retry_after_ms} says when to try again. */
+  /** The rate limit is exceeded. {@code retry_after_ms} says when to retry. */
   RATE_LIMITED,
   /**
-   * The server cannot accept now; repeat with the same {@code client_id} after {@code
+   * The server cannot accept the frame now. Retry with the same {@code client_id} after {@code
    * retry_after_ms}.
    */
   BUSY,
   NOT_FOUND,
-  /** The room is there for the caller, and this is not for them to do. */
+  /** The user can see the room, but the action is not allowed. */
   NOT_ALLOWED,
-  /** The client stands beyond the room's newest change: a backup was restored, it reads anew. */
+  /**
+   * The client's revision is ahead of the room's newest change, because a backup was restored. The
+   * client must reload.
+   */
   UNKNOWN_REV,
-  /** The server's fault; it is in its log. */
+  /** A server error, which is logged. */
   INTERNAL;
 
   private final String wire = name().toLowerCase(Locale.ROOT);

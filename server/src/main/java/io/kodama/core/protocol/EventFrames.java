@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The frames of live events, ready for everybody who watches. */
+/** Encodes live event frames, which all subscribers share. */
 public final class EventFrames {
 
   private static final JsonFactory JSON = new JsonFactory();
@@ -24,11 +24,11 @@ public final class EventFrames {
   private EventFrames() {}
 
   /**
-   * What somebody published.
+   * Encodes a published event.
    *
-   * @param data one value of JSON without line feeds; {@code null} takes away what is kept
+   * @param data one JSON value without line feeds; {@code null} removes the retained value
    * @param userId null for the backend
-   * @param from the connection; null for the backend
+   * @param from the publishing connection; null for the backend
    */
   public static LiveEvent event(
       RoomId room,
@@ -57,23 +57,23 @@ public final class EventFrames {
   }
 
   /**
-   * A value that is kept no more, and that nobody has taken away.
+   * Encodes the removal of a retained value that no client removed explicitly.
    *
-   * @param userId whose it was, as far as that is known
+   * @param userId the value's owner, if known
    */
   public static LiveEvent gone(LiveEvent kept, @Nullable UserId userId, Instant now) {
     return event(kept.roomId(), kept.name(), NULL, kept.keep(), userId, kept.from(), now);
   }
 
-  /** How many connections watch a room. */
+  /** Encodes the number of connections that subscribe to a room. */
   public static LiveEvent watchers(RoomId room, int count) {
     byte[] data = Integer.toString(count).getBytes(StandardCharsets.US_ASCII);
     byte[] frame = frame(json -> begin(json, room, EventName.WATCHERS, data));
-    // Of two that wait for a slow client the newer is enough.
+    // Marked as retained so that a slow client receives only the newest count.
     return new LiveEvent(room, EventName.WATCHERS, Keep.LAST, null, data.length, frame);
   }
 
-  /** The same frame, which also says how many events before it were left out. */
+  /** Returns a copy of the frame that also reports how many earlier events were dropped. */
   public static byte[] missed(byte[] frame, long count) {
     return replaceEnd(frame, 1, count);
   }
@@ -97,7 +97,7 @@ public final class EventFrames {
     return (",\"missed\":" + count + "}").getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** Whether a value is JSON's {@code null}. */
+  /** Returns true if the value is JSON {@code null}. */
   public static boolean isNull(byte[] data) {
     return Arrays.equals(data, NULL);
   }

@@ -14,12 +14,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 
-/** The one shape of a message, in frames and in REST answers. */
+/** The single JSON representation of a message, for frames and REST responses. */
 public final class MessageJson {
 
   private MessageJson() {}
 
-  /** Writes the fields of a message into the object that is open. */
+  /** Writes the fields of a message into the current object. */
   public static void writeFields(JsonGenerator json, Message message) throws IOException {
     json.writeStringField("room_id", message.roomId().toString());
     json.writeNumberField("seq", message.seq());
@@ -66,7 +66,7 @@ public final class MessageJson {
     json.writeEndArray();
   }
 
-  /** Writes the fields of a file into the object that is open. */
+  /** Writes the fields of a file into the current object. */
   public static void writeFields(JsonGenerator json, Attachment file) throws IOException {
     json.writeStringField("file_id", file.fileId().toString());
     json.writeStringField("name", file.name());

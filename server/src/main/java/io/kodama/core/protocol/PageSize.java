@@ -4,12 +4,12 @@ import io.kodama.model.Message;
 import java.util.List;
 
 /**
- * Where an answer with many messages ends, whatever number was asked for. It always has one. Sizes
- * are those of the texts, with an allowance for what stands around them.
+ * Limits a page of messages by size, regardless of the requested count. A page always includes at
+ * least one message. Sizes are estimated from the text plus a fixed overhead.
  */
 public final class PageSize {
 
-  /** Most bytes of an answer. */
+  /** The maximum size of a response. */
   public static final int MAX_BYTES = 256 * 1024;
 
   private static final int AROUND = 300;
@@ -19,7 +19,7 @@ public final class PageSize {
 
   private PageSize() {}
 
-  /** The first of some messages, as many as fit. */
+  /** Returns as many of the first messages as fit. */
   public static List<Message> first(List<Message> messages, int maxBytes) {
     int fitting = 0;
     for (long bytes = 0; fitting < messages.size(); fitting++) {
@@ -31,7 +31,7 @@ public final class PageSize {
     return messages.subList(0, fitting);
   }
 
-  /** The last of some messages, as many as fit. */
+  /** Returns as many of the last messages as fit. */
   public static List<Message> last(List<Message> messages, int maxBytes) {
     return first(messages.reversed(), maxBytes).reversed();
   }

@@ -7,15 +7,15 @@ import io.kodama.core.store.Profile.WorkingHours;
 import java.io.IOException;
 import java.time.DayOfWeek;
 
-/** The one shape of what people tell of themselves, in frames and in REST answers. */
+/** The single JSON representation of a user profile, for frames and REST responses. */
 public final class ProfileJson {
 
-  /** Where pictures are; their ids follow. */
+  /** The URL prefix of avatars, followed by the avatar id. */
   private static final String PICTURES = "/api/v1/pictures/";
 
   private ProfileJson() {}
 
-  /** Writes the fields that there are into the object of a user, which is open. */
+  /** Writes the fields that are set into the current user object. */
   public static void writeFields(JsonGenerator json, Profile profile) throws IOException {
     if (profile.bot()) {
       json.writeBooleanField("bot", true);

@@ -3,20 +3,20 @@ package io.kodama.core.protocol;
 import java.util.Arrays;
 
 /**
- * A value as a client wrote it, on one line: the UTF-8 of valid JSON without white space between
- * its tokens.
+ * A JSON value as the client sent it, on one line: valid UTF-8 JSON without white space between
+ * tokens.
  *
- * @param bytes shared, not to be changed
+ * @param bytes shared; must not be modified
  */
-@SuppressWarnings("ArrayRecordComponent") // handed on, never compared
+@SuppressWarnings("ArrayRecordComponent") // never compared
 public record RawJson(byte[] bytes) {
 
   /**
-   * Cuts a value out.
+   * Extracts a value and removes its insignificant white space.
    *
    * @param text valid JSON
-   * @param from where the value begins
-   * @param to behind its end
+   * @param from the start of the value
+   * @param to the exclusive end
    */
   static RawJson of(byte[] text, int from, int to) {
     byte[] value = new byte[to - from];

@@ -22,8 +22,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server's frames, as the UTF-8 bytes of one JSON object each. The arrays are shared and must
- * not be changed.
+ * Encodes the server's frames, each as one JSON object in UTF-8. The returned arrays are shared and
+ * must not be modified.
  */
 public final class ServerFrames {
 
@@ -31,10 +31,10 @@ public final class ServerFrames {
 
   private ServerFrames() {}
 
-  /** What a welcome says of a room. */
+  /** A room's entry in a welcome frame. */
   public record WelcomeRoom(RoomId roomId, RoomHead head, long readSeq) {}
 
-  /** What a welcome says. */
+  /** The content of a welcome frame. */
   public record Welcome(
       UserId userId,
       DeviceId deviceId,
@@ -92,19 +92,19 @@ public final class ServerFrames {
         });
   }
 
-  /** What an error is about, as far as the frame that it answers said it. */
+  /** What an error refers to, as far as the rejected frame specified it. */
   public record Subject(@Nullable String clientId, @Nullable String roomId, @Nullable String name) {
 
     public static final Subject NONE = new Subject(null, null);
 
-    /** About no event, which alone has a name. */
+    /** Creates a subject without a name, which only events have. */
     public Subject(@Nullable String clientId, @Nullable String roomId) {
       this(clientId, roomId, null);
     }
   }
 
   /**
-   * @param retryAfter when the same may succeed; null when never, or when not known
+   * @param retryAfter when a retry may succeed; null if never or unknown
    */
   public static byte[] error(
       ErrorCode code, String message, Subject subject, @Nullable Duration retryAfter) {
@@ -133,7 +133,7 @@ public final class ServerFrames {
   }
 
   /**
-   * @param rev up to which change of the room the messages are as they are now
+   * @param rev the revision of the room up to which the messages are current
    */
   public static byte[] sync(RoomId room, List<Message> messages, boolean hasMore, long rev) {
     return frame(
@@ -146,7 +146,7 @@ public final class ServerFrames {
         });
   }
 
-  /** What brings a client from one {@code rev} of a room to another. */
+  /** Encodes the changes that bring a client from one {@code rev} of a room to another. */
   public static byte[] changes(
       RoomId room, long afterRev, long rev, List<Message> messages, boolean hasMore) {
     return frame(
@@ -180,7 +180,7 @@ public final class ServerFrames {
         });
   }
 
-  /** Of the reader's own devices: messages were marked unread. */
+  /** Notifies the user's own devices that messages were marked unread. */
   public static byte[] unread(RoomId room, long readSeq, long unread) {
     return frame(
         "unread",
@@ -222,7 +222,7 @@ public final class ServerFrames {
         });
   }
 
-  /** How some users look to others from now on. */
+  /** Encodes the updated names and profiles of users. */
   public static byte[] people(List<Person> people) {
     return frame(
         "people",

@@ -4,14 +4,20 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 
-/** Times on the wire: RFC 3339, UTC, exactly milliseconds, years 0 to 9999. */
+/**
+ * Formats wire timestamps: RFC 3339 in UTC, with exactly three fractional digits, for the years 0
+ * to 9999.
+ */
 public final class Timestamps {
 
   private static final int DAY = 86_400;
 
   private Timestamps() {}
 
-  /** As {@code 2026-01-31T23:59:59.999Z}; by hand, because every message and every ack has one. */
+  /**
+   * Formats a time as {@code 2026-01-31T23:59:59.999Z}. Hand-written for speed, because every
+   * message and ack has one.
+   */
   public static String format(Instant instant) {
     LocalDate date = LocalDate.ofEpochDay(Math.floorDiv(instant.getEpochSecond(), DAY));
     int second = Math.floorMod(instant.getEpochSecond(), DAY);
@@ -26,7 +32,7 @@ public final class Timestamps {
     return new String(text, StandardCharsets.ISO_8859_1);
   }
 
-  /** Writes a number so that it ends at that place. */
+  /** Writes a number right-aligned, ending at the given index. */
   private static void digits(byte[] text, int last, int number) {
     int at = last;
     for (int rest = number; rest > 0; rest /= 10) {

@@ -1,6 +1,6 @@
 /**
- * The wire contract: the frames of a WebSocket in both directions, the shape of a message, the two
- * closed vocabularies of errors and close codes. Parsing and encoding only; stateless; any thread.
+ * The wire protocol: WebSocket frames in both directions, the JSON form of a message, and the fixed
+ * sets of error codes and close codes. Only parsing and encoding; stateless and thread-safe.
  */
 @NullMarked
 package io.kodama.core.protocol;

@@ -7,18 +7,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/** Any thread; no call blocks. */
+/** Records which messages users' devices have received. Thread-safe and non-blocking. */
 public interface DeliveryReceipts {
 
-  /** How long a receipt is kept at least: longer than any pause before a notification. */
+  /** The minimum retention of a receipt, which exceeds any delay before a notification. */
   Duration KEPT = Duration.ofMinutes(15);
 
-  /** A device of the user has the room's messages up to one. Never moves back. */
+  /**
+   * Records that one of the user's devices has the room's messages up to this one. The position
+   * never moves back.
+   */
   void delivered(RoomId room, UserId user, long seq);
 
   /**
-   * Up to which message each of the users has a room, in the order asked; 0 where nothing is known.
-   * One round trip for all rooms. Completes exceptionally when the keeper is away.
+   * Returns each user's delivered sequence number per room, in request order, or 0 if unknown. One
+   * round trip covers all rooms. Completes exceptionally if the receipt store is unavailable.
    */
   CompletionStage<Map<RoomId, List<Long>>> delivered(Map<RoomId, List<UserId>> members);
 }

@@ -1,7 +1,7 @@
 /**
- * Port: which messages some device of a user has shown, by what the device says ({@code
- * delivered}). Kept for as long as it can matter to a notification, and no loss: who does not know
- * of a receipt notifies once too often. Adapters: {@code .memory}, {@code .redis}.
+ * Delivery receipts: the messages that a user's device reports as shown ({@code delivered}). They
+ * are kept as long as they can affect a notification. Losing one is harmless and causes only a
+ * redundant notification. Adapters: {@code .memory}, {@code .redis}.
  */
 @NullMarked
 package io.kodama.core.receipts;

@@ -10,11 +10,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is sent back.
+ * An HTTP response.
  *
  * @param body a value that {@link Json} can write, {@link Bytes}, a {@link Stream} or a {@link
- *     FilePart}; null for none
- * @param headers besides those that follow from the body
+ *     FilePart}; null for no body
+ * @param headers headers in addition to those derived from the body
  */
 public record Answer(int status, @Nullable Object body, Map<String, String> headers) {
 
@@ -26,13 +26,13 @@ public record Answer(int status, @Nullable Object body, Map<String, String> head
     this(status, body, Map.of());
   }
 
-  /** What is sent as it is, instead of JSON. */
+  /** A raw body that is not encoded as JSON. */
   public record Bytes(Buffer bytes, String contentType) {}
 
-  /** What is too long to be held, and is sent while it is written. */
+  /** A body that is too large to buffer and is streamed as it is written. */
   public record Stream(String contentType, Writing writing) {}
 
-  /** Writes a body, on a virtual thread. */
+  /** Writes a body on a virtual thread. */
   @FunctionalInterface
   public interface Writing {
 
@@ -45,16 +45,16 @@ public record Answer(int status, @Nullable Object body, Map<String, String> head
     default void prepare() {}
 
     /**
-     * @throws IOException when the client takes no more
+     * @throws IOException if the client stops reading
      */
     void to(OutputStream out) throws IOException;
   }
 
   /**
-   * Part of a file that goes out as it is.
+   * A byte range of a file, sent unchanged.
    *
-   * @param from the first byte
-   * @param length how many follow
+   * @param from the offset of the first byte
+   * @param length the number of bytes
    * @param reader the user who downloads it
    */
   public record FilePart(Source file, long from, long length, String contentType, UserId reader) {}

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Authenticates callers and checks their permissions. Thread-safe; may block on the database. */
 public final class Authentication {
 
-  /** Names the user in whose name an application calls. */
+  /** The header that identifies the user on whose behalf an application acts. */
   private static final String IN_NAME_OF = "Kodama-User";
 
   private static final String SCHEME = "Bearer ";
@@ -148,7 +148,10 @@ public final class Authentication {
     };
   }
 
-  /** A key that an operator made up may look like anything, an access token included. */
+  /**
+   * Looks the token up as an API key. An operator-defined key can have any format, even that of an
+   * access token.
+   */
   private Optional<Caller.Application> application(@Nullable String authorization) {
     String token = token(authorization);
     return token == null

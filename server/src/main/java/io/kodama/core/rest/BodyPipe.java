@@ -7,20 +7,18 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Bytes on their way from an event loop to the one thread that reads them, through a fixed room.
- */
+/** A fixed-size ring buffer that passes bytes from an event loop to a single reader thread. */
 final class BodyPipe {
 
-  /** In bytes, for each body that arrives. */
+  /** Buffer size per request body, in bytes. */
   static final int ROOM = 64 * 1024;
 
-  /** So much is worth waking the reader for while more is coming, or whatever came in so long. */
+  /** The reader is woken when this many bytes are buffered or the coalescing delay has passed. */
   private static final int WORTH = ROOM / 2;
 
   private static final Duration GATHERING = Duration.ofMillis(40);
 
-  /** How the bytes go on. */
+  /** Whether more bytes can arrive. */
   enum State {
     OPEN,
     ENDED,
@@ -33,7 +31,7 @@ final class BodyPipe {
   private final Buffers.Loan loan = ROOMS.lend();
   private byte[] room = loan.bytes();
 
-  /** All that ever came, and was read. One thread writes each. */
+  /** Total bytes written and read. Each counter has a single writer thread. */
   private volatile long arrived;
 
   private volatile long taken;
@@ -41,17 +39,17 @@ final class BodyPipe {
   private volatile @Nullable Thread waiting;
   private volatile int wanted;
 
-  /** How many bytes fit in. Event loop. */
+  /** Returns the free capacity in bytes. Call on the event loop. */
   int free() {
     return room.length - (int) (arrived - taken);
   }
 
-  /** Reads as much as fits. Event loop. */
+  /** Copies as many bytes as fit into the pipe. Call on the event loop. */
   void write(ByteBuffer bytes) {
     long before = arrived;
     int count = Math.min(free(), bytes.remaining());
     if (count <= 0) {
-      return; // full, or left
+      return; // full or released
     }
     int at = (int) (before % ROOM);
     int first = Math.min(count, ROOM - at);
@@ -63,13 +61,13 @@ final class BodyPipe {
     }
   }
 
-  /** Nothing comes after this, whatever came first counts. Any thread. */
+  /** Marks the end of the input. The first call wins. Thread-safe. */
   void end(State how) {
     state.compareAndSet(State.OPEN, how);
     wake();
   }
 
-  /** Leaves the room to the next body; nobody reads from this one any more. Event loop. */
+  /** Returns the buffer to the pool. The reader must have finished. Call on the event loop. */
   void leave() {
     if (room.length > 0) {
       room = NONE;
@@ -84,16 +82,15 @@ final class BodyPipe {
     }
   }
 
-  /** What can be read without waiting. */
+  /** Returns the number of bytes that can be read without blocking. */
   int available() {
     return (int) (arrived - taken);
   }
 
   /**
-   * Waits until there is something to read, better more than a little, or nothing will come any
-   * more.
+   * Waits until bytes are available, preferably a full batch, or the input has ended.
    *
-   * @return how it goes on behind what is there; null when nothing happened for so long
+   * @return the state that follows the buffered bytes, or null on timeout
    */
   @Nullable State await(Duration patience) throws InterruptedException {
     waiting = Thread.currentThread();
@@ -104,7 +101,7 @@ final class BodyPipe {
     }
   }
 
-  /** Whether there is something to read, or an end, after that time at most. */
+  /** Waits up to the timeout and returns whether any bytes are available or the input has ended. */
   private boolean await(int bytes, Duration atMost) throws InterruptedException {
     long end = System.nanoTime() + atMost.toNanos();
     wanted = bytes;
@@ -121,7 +118,7 @@ final class BodyPipe {
     return true;
   }
 
-  /** Reads what is there, one byte at least. */
+  /** Reads buffered bytes. At least one byte must be available. */
   int read(byte[] bytes, int offset, int length) {
     long before = taken;
     int count = Math.min(available(), length);

@@ -11,8 +11,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects a request's body up to a bound, within a bound of time. Used on the event loop of the
- * request only. What comes after the bound is {@link Front}'s to throw away.
+ * Buffers a request body, subject to a size limit and a timeout. Used only on the request's event
+ * loop. {@link Front} discards any bytes beyond the limit.
  */
 final class BodyReader {
 
@@ -26,7 +26,10 @@ final class BodyReader {
     this.maxBytes = maxBytes;
   }
 
-  /** Completes on the event loop; fails with the {@link Problem} to answer. */
+  /**
+   * Reads the body. The future completes on the event loop and fails with the {@link Problem} to
+   * send.
+   */
   static Future<Buffer> read(HttpServerRequest request, int maxBytes, Context context) {
     BodyReader reader = new BodyReader(maxBytes);
     if (declared(request.getHeader(HttpHeaders.CONTENT_LENGTH)) > maxBytes) {

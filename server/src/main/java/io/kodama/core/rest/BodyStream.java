@@ -21,15 +21,15 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a request as it comes: the file itself, or the one part of a form. Read by one
- * virtual thread; while that is busy the sender is held back, so that a file costs a few buffers,
- * whatever its size. There is no limit to how long it takes, only to silence.
+ * Streams a request body: either the raw file or the file part of a multipart form. A single
+ * virtual thread reads it, and backpressure slows the sender, so a file of any size needs only a
+ * few buffers. There is an idle timeout but no limit on the total duration.
  */
 public final class BodyStream extends InputStream {
 
   private static final Duration SILENCE = Duration.ofSeconds(30);
 
-  /** A form's own lines, besides its file. */
+  /** Allowance for the multipart framing around the file. */
   private static final long FORM_BYTES = 8 * 1024;
 
   private final HttpServerRequest request;
@@ -38,21 +38,23 @@ public final class BodyStream extends InputStream {
 
   private final CompletableFuture<@Nullable String> name = new CompletableFuture<>();
 
-  /** Held back since the request came; null when its connection had gone by then. */
+  /**
+   * Has held back the body since the request arrived. Null if the connection was already closed.
+   */
   private final @Nullable BodyGate gate;
 
-  // of the event loop
+  // accessed only on the event loop
   private boolean isWhole;
   private boolean isTaking;
   private final FormFileName sentName = new FormFileName();
 
-  /** The part of a form that is read. */
+  /** The form part being read. */
   private @Nullable ReadStream<Buffer> file;
 
-  /** What Vert.x handed over and did not fit in yet. */
+  /** Chunks from Vert.x that do not fit into the pipe yet. */
   private final Deque<ByteBuffer> left = new ArrayDeque<>();
 
-  /** Bytes read since more was asked for; of the one thread that reads. */
+  /** Bytes read since more were last requested. Accessed only by the reader thread. */
   private int read;
 
   private BodyStream(HttpServerRequest request, Context context, @Nullable BodyGate gate) {
@@ -62,9 +64,9 @@ public final class BodyStream extends InputStream {
   }
 
   /**
-   * Begins to read a request that was paused. Any thread.
+   * Starts reading a paused request. Can be called from any thread.
    *
-   * @param gate that its body waits at since the request came
+   * @param gate the gate that has held back the body since the request arrived
    */
   static BodyStream of(HttpServerRequest request, Context context, @Nullable BodyGate gate) {
     BodyStream stream = new BodyStream(request, context, gate);
@@ -73,7 +75,8 @@ public final class BodyStream extends InputStream {
           try {
             stream.open();
           } catch (RuntimeException e) {
-            stream.pipe.end(State.CUT); // it ended while its sender was looked up
+            stream.pipe.end(
+                State.CUT); // the request ended while the caller was being authenticated
             stream.leaveGate();
           }
         });
@@ -85,7 +88,10 @@ public final class BodyStream extends InputStream {
     return type != null && type.regionMatches(true, 0, "multipart/form-data", 0, 19);
   }
 
-  /** How long the sender says the file is, or a little more; -1 when it does not say. */
+  /**
+   * Returns the file size implied by {@code Content-Length}, approximate for a form, or -1 if the
+   * header is absent.
+   */
   public long declaredBytes() {
     String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
     try {
@@ -105,7 +111,7 @@ public final class BodyStream extends InputStream {
     if (gate == null) {
       pipe.end(State.CUT);
     } else if (isForm()) {
-      gate.open(Integer.MAX_VALUE); // until its file begins
+      gate.open(Integer.MAX_VALUE); // unlimited until the file part starts
       request.setExpectMultipart(true);
       request.uploadHandler(this::file);
       request.handler(sentName::append);
@@ -116,14 +122,15 @@ public final class BodyStream extends InputStream {
       request.handler(this::arrivedBefore);
       request.endHandler(end -> arrivedWhole());
       request.resume();
-      context.runOnContext(run -> takeFromGate(gate)); // behind what Vert.x hands over by then
+      context.runOnContext(
+          run -> takeFromGate(gate)); // runs after the chunks that Vert.x has already queued
     }
   }
 
-  /** Of a request that waited for the one before it, the beginning was read before the gate was. */
+  /** Buffers the start of a pipelined request, which was read before the gate was installed. */
   private void arrivedBefore(Buffer bytes) {
     if (isTaking && bytes.length() > 0) {
-      pipe.end(State.CUT); // out of its order
+      pipe.end(State.CUT); // out of order
     } else {
       left.add(ByteBuffer.wrap(bytes.getBytes()));
     }
@@ -145,7 +152,7 @@ public final class BodyStream extends InputStream {
     moveOn();
   }
 
-  /** Only the first file of a form counts. */
+  /** Reads the first file of a form and discards any others. */
   private void file(HttpServerFileUpload upload) {
     if (file != null) {
       upload.handler(dropped -> {});
@@ -165,7 +172,7 @@ public final class BodyStream extends InputStream {
         });
     stream.endHandler(
         end -> {
-          leaveGate(); // behind it there may be more
+          leaveGate(); // more form data may follow the file
           arrivedWhole();
         });
     stream.exceptionHandler(cut -> breakOff());
@@ -173,14 +180,20 @@ public final class BodyStream extends InputStream {
     moveOn();
   }
 
-  /** Event loop: the connection has gone, which is no harm once all is here. */
+  /**
+   * Handles a closed connection, which is harmless once the body is complete. Runs on the event
+   * loop.
+   */
   private void breakOff() {
     if (!isWhole) {
       pipe.end(State.CUT);
     }
   }
 
-  /** Event loop: what fits goes in, and as much more is asked for as will fit. */
+  /**
+   * Moves pending chunks into the pipe and requests as many more bytes as will fit. Runs on the
+   * event loop.
+   */
   private void moveOn() {
     while (!left.isEmpty() && pipe.free() > 0) {
       pipe.write(left.getFirst());
@@ -200,9 +213,10 @@ public final class BodyStream extends InputStream {
   }
 
   /**
-   * What the file is called in a form; null elsewhere. Waits for it to begin.
+   * Returns the file name from the form, or null if the body is not a form. Blocks until the file
+   * part starts.
    *
-   * @throws Problem also when there is none in the form
+   * @throws Problem if the wait times out or the form has no file
    */
   public @Nullable String fileName() {
     if (!isForm()) {
@@ -249,13 +263,16 @@ public final class BodyStream extends InputStream {
     return count;
   }
 
-  /** What can be read without waiting; 0 also at the end. */
+  /** Returns the number of bytes that can be read without blocking, which is 0 at the end. */
   @Override
   public int available() {
     return pipe.available();
   }
 
-  /** Breaks it off behind what has arrived; nothing is read after this. The thread that reads. */
+  /**
+   * Aborts the stream after the bytes received so far. Call on the reader thread, and do not read
+   * afterwards.
+   */
   @Override
   public void close() {
     pipe.end(State.CUT);
@@ -263,13 +280,13 @@ public final class BodyStream extends InputStream {
         run -> {
           pipe.leave();
           if (!isWhole) {
-            request.pause(); // whoever answers decides about the rest
+            request.pause(); // the code that sends the response handles the rest of the body
           }
           leaveGate();
         });
   }
 
-  /** Event loop. */
+  /** Runs on the event loop. */
   private void leaveGate() {
     if (gate != null) {
       gate.leave();

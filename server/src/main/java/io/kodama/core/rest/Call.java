@@ -11,16 +11,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request, as its handler sees it: who asks and what was sent. Reading a part that is not what
- * it should be throws the {@link Problem} that is to be answered.
+ * A request as its handler sees it: the caller and the request data. Accessors throw a {@link
+ * Problem} for invalid input.
  *
- * @param address of the client, for limits by address
- * @param client what the client says it is, in {@code User-Agent}
- * @param server what the caller reached the server by, as {@code https://chat.example}
- * @param path the parameters in the path
- * @param query the parameters after the question mark; the first of each name
- * @param headers of the request, whatever their case
- * @param stream the body of a call whose handler reads it itself; null for all others
+ * @param address the client's IP address, used for rate limits
+ * @param client the {@code User-Agent} header
+ * @param server the origin that the caller used, such as {@code https://chat.example}
+ * @param path the path parameters
+ * @param query the first value of each query parameter
+ * @param headers the request headers, with case-insensitive names
+ * @param stream the body for a streaming endpoint, otherwise null
  */
 public record Call(
     Caller caller,
@@ -33,7 +33,7 @@ public record Call(
     Headers headers,
     @Nullable BodyStream stream) {
 
-  /** What the request says of itself besides its path. */
+  /** Looks up request headers by name. */
   @FunctionalInterface
   public interface Headers {
     @Nullable String get(String name);
@@ -41,7 +41,7 @@ public record Call(
 
   private static final int MAX_QUERY_TEXT = 256;
 
-  /** The user who asks; only in endpoints that require a user. */
+  /** Returns the calling user. Use only in endpoints that require a user. */
   public Caller.Person person() {
     return switch (caller) {
       case Caller.Person person -> person;
@@ -50,7 +50,7 @@ public record Call(
     };
   }
 
-  /** The same, for the audit log. */
+  /** Returns the caller as an audit log actor. */
   public Actor actor() {
     return switch (caller) {
       case Caller.Person person -> {
@@ -64,7 +64,7 @@ public record Call(
     };
   }
 
-  /** Whatever a proxy passes on for an address, only an address; else {@code unknown}. */
+  /** Returns the client's IP address, or {@code unknown} if a proxy forwarded something else. */
   public String clientAddress() {
     try {
       return InetAddress.ofLiteral(address).getHostAddress();
@@ -86,7 +86,9 @@ public record Call(
         .orElseThrow(() -> Problem.notFound("room"));
   }
 
-  /** The place of a message; 0, which none has, for what can be none. */
+  /**
+   * Returns the sequence number in the path. An invalid value yields 0, which matches no message.
+   */
   public long seqInPath() {
     return idInPath("seq");
   }
@@ -96,7 +98,7 @@ public record Call(
         .orElseThrow(() -> Problem.notFound("user"));
   }
 
-  /** An id of something else; 0, which nothing has, for what can be none. */
+  /** Returns a numeric id from the path. An invalid value yields 0, which matches nothing. */
   public long idInPath(String name) {
     return Ids.parse(path.getOrDefault(name, "")).orElse(0L);
   }
@@ -116,7 +118,7 @@ public record Call(
     return value;
   }
 
-  /** A number of items, within 1 and the maximum. */
+  /** Returns the {@code limit} parameter, which must be between 1 and {@code maximum}. */
   public int limit(int maximum, int whenAbsent) {
     Long value = number("limit");
     if (value == null) {
@@ -128,7 +130,7 @@ public record Call(
     return value.intValue();
   }
 
-  /** {@code true} or {@code false}, which it is when absent. */
+  /** Returns a boolean query parameter, which defaults to false. */
   public boolean flag(String name) {
     return switch (query.getOrDefault(name, "false")) {
       case "true" -> true;
@@ -137,7 +139,7 @@ public record Call(
     };
   }
 
-  /** A whole number that is not negative. */
+  /** Returns a non-negative integer query parameter, or null if it is absent. */
   public @Nullable Long number(String name) {
     String value = query.get(name);
     if (value == null) {
@@ -154,7 +156,7 @@ public record Call(
     throw Problem.invalid(name + " must be a whole number that is not negative");
   }
 
-  /** The device that is named, else the one of the token. */
+  /** Returns the given device, or the token's device if none is given. */
   public DeviceId device(@Nullable String named) {
     DeviceId device = named == null ? person().deviceId() : Fields.device(named);
     if (device == null) {

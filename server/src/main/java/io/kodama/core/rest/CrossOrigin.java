@@ -8,10 +8,10 @@ import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 
 /**
- * Lets the pages of applications that embed chat call the API from a browser (CORS, as the Fetch
- * standard has it). A page of an origin that is not allowed gets no such leave, and its browser
- * keeps the answer from it. Credentials are never asked for: tokens travel in a header that the
- * page sets itself. Event loop.
+ * Implements CORS as defined by the Fetch standard, so that web pages that embed chat can call the
+ * API. Responses to a disallowed origin have no CORS headers, so the browser blocks them.
+ * Credentialed requests are never allowed, because the page sends its token in a header. Runs on
+ * the event loop.
  */
 final class CrossOrigin {
 
@@ -24,7 +24,7 @@ final class CrossOrigin {
           + " Upload-Metadata, Upload-Offset, Tus-Extension, Tus-Resumable, Tus-Version,"
           + " Kodama-File-Id";
 
-  /** How long a browser need not ask again; no browser keeps it longer than a day. */
+  /** How long a browser may cache a preflight response. No browser caches it longer than a day. */
   private static final Duration KEPT = Duration.ofDays(1);
 
   private final Origins origins;
@@ -33,7 +33,7 @@ final class CrossOrigin {
     this.origins = origins;
   }
 
-  /** Refuses a request from an origin that is not allowed, as the MCP transport requires. */
+  /** Rejects a request from an origin that is not allowed, as the MCP transport requires. */
   void requireAllowed(RoutingContext routing) {
     HttpServerRequest request = routing.request();
     if (origins.allow(request.getHeader("Origin"), request.getHeader("Host"))) {
@@ -45,7 +45,7 @@ final class CrossOrigin {
     }
   }
 
-  /** Adds what the answer must say, whatever it will be, and answers a browser's asking first. */
+  /** Adds the CORS headers to every response and handles preflight requests. */
   void handle(RoutingContext routing) {
     HttpServerRequest request = routing.request();
     HttpServerResponse response = request.response();

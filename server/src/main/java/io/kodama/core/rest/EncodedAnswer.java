@@ -16,25 +16,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An answer as it goes out. It is made off the event loop, since it may be megabytes, and written
- * there.
+ * A serialized response. It is encoded off the event loop, because it can be megabytes long, and
+ * written on the event loop.
  *
- * @param body null where there is none, or where it lies in a file
+ * @param body null if there is no body or the body is a file
  */
 public record EncodedAnswer(Answer answer, @Nullable Buffer body, boolean gzipped) {
 
   private static final Logger LOG = LoggerFactory.getLogger(EncodedAnswer.class);
 
-  /** In bytes; what is shorter fits into one packet. */
+  /** Minimum body size for compression, in bytes. Shorter bodies fit into one packet. */
   private static final int WORTH_COMPRESSING = 1400;
 
-  /** How long the rest of an unwanted body is taken in after the answer. */
+  /** How long the rest of an unread request body is drained after the response. */
   static final Duration LINGER = Duration.ofSeconds(5);
 
   /**
-   * Longer texts are compressed for who takes that: a list of rooms becomes a fifth, which a phone
-   * has half a second sooner. No page of somebody else can ask with a person's token and learn from
-   * the length of an answer, as in BREACH: tokens travel in headers.
+   * Encodes a response, compressing larger JSON bodies if the client accepts gzip. A room list
+   * shrinks to a fifth, which saves about half a second on a phone. BREACH does not apply: tokens
+   * are sent in headers, so a third-party page cannot make authenticated requests and observe the
+   * response length.
    */
   static EncodedAnswer of(Answer answer, HttpServerRequest request) {
     if (answer.body() == null) {
@@ -54,13 +55,13 @@ public record EncodedAnswer(Answer answer, @Nullable Buffer body, boolean gzippe
         answer, Buffer.buffer(gzipped ? Compression.gzip(json) : json), gzipped);
   }
 
-  /** Event loop; for short answers. */
+  /** Encodes and writes a short response. Call on the event loop. */
   public static void write(HttpServerRequest request, Answer answer) {
     of(answer, request).write(request, LINGER);
   }
 
   /**
-   * Event loop.
+   * Writes the response. Call on the event loop.
    *
    * @param linger see {@link #LINGER}
    */
@@ -93,8 +94,8 @@ public record EncodedAnswer(Answer answer, @Nullable Buffer body, boolean gzippe
   }
 
   /**
-   * The kernel copies it; what fails under way ends the connection, which tells the reader. Files
-   * that lie elsewhere go through {@link Forwarder}.
+   * Sends a local file with a zero-copy transfer. A failure closes the connection, so the client
+   * detects the truncation. Remote files go through {@link Forwarder}.
    */
   private static void send(HttpServerRequest request, FilePart part) {
     HttpServerResponse response = request.response();
@@ -115,8 +116,8 @@ public record EncodedAnswer(Answer answer, @Nullable Buffer body, boolean gzippe
   }
 
   /**
-   * What still comes of a body that nobody wants is read and dropped, so that its sender gets to
-   * the answer; a sender that goes on for long is cut off.
+   * Reads and discards the rest of the request body so that the client can proceed to the response.
+   * Closes the connection if that takes longer than {@code linger}.
    */
   private static void throwAwayTheRest(HttpServerRequest request, Duration linger) {
     if (request.isEnded()) {

@@ -3,29 +3,32 @@ package io.kodama.core.rest;
 import io.kodama.core.rest.Permission.Callers;
 
 /**
- * One call of the API.
+ * An API operation.
  *
- * @param path with parameters as {@code :room_id}, below {@code /api/v1}
- * @param maxBody in bytes
+ * @param path relative to {@code /api/v1}, with parameters such as {@code :room_id}
+ * @param maxBody the maximum body size in bytes
  */
 public record Endpoint(
     String method, String path, Permission permission, int maxBody, Handler handler) {
 
-  /** Largest body of an ordinary call; of a larger one the caller is authenticated first. */
+  /**
+   * Default maximum body size. Endpoints with a higher limit authenticate the caller before reading
+   * the body.
+   */
   public static final int ORDINARY_BODY = 256 * 1024;
 
-  /** Largest body of an administrator's call. */
+  /** Maximum body size for administrative endpoints. */
   public static final int ADMIN_BODY = 16 * 1024 * 1024;
 
-  /** Of a body that its handler reads itself, as it comes. */
+  /** Marks a body that the handler reads as a stream. */
   private static final int STREAMED = Integer.MAX_VALUE;
 
-  /** Whether the handler reads the body itself, however long that takes. */
+  /** Returns whether the handler streams the body, with no limit on the total duration. */
   boolean isStreamed() {
     return maxBody == STREAMED;
   }
 
-  /** Whether the body is read only when it is known whose it is. */
+  /** Returns whether the body is read only after authentication. */
   boolean takesMuch() {
     return maxBody > ORDINARY_BODY;
   }
@@ -35,7 +38,7 @@ public record Endpoint(
   public interface Handler {
 
     /**
-     * @throws Problem when the call is not granted
+     * @throws Problem if the request is rejected
      */
     Answer handle(Call call);
   }

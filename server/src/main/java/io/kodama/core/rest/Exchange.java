@@ -13,9 +13,9 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request under way.
+ * A request in progress.
  *
- * @param gate that holds back a body which its handler reads itself
+ * @param gate holds back the body of a streaming endpoint
  * @param linger see {@link EncodedAnswer#LINGER}
  */
 record Exchange(
@@ -29,13 +29,13 @@ record Exchange(
     @Nullable BodyGate gate,
     Duration linger) {
 
-  /** What the client says it is. */
+  /** Returns the {@code User-Agent} header, or an empty string if it is absent or invalid. */
   String client() {
     String agent = request.getHeader("User-Agent");
     return agent == null || !Json.isText(agent) ? "" : agent;
   }
 
-  /** Virtual thread: waits for the event loop to have read the body. */
+  /** Blocks until the event loop has read the body. Call on a virtual thread. */
   Buffer readBody() {
     CompletableFuture<Buffer> body = new CompletableFuture<>();
     context.runOnContext(
@@ -45,7 +45,7 @@ record Exchange(
                 .onSuccess(body::complete)
                 .onFailure(body::completeExceptionally);
           } catch (RuntimeException e) {
-            // The request ended while its caller was looked up.
+            // The request ended while the caller was being authenticated.
             body.completeExceptionally(e);
           }
         });
@@ -59,9 +59,9 @@ record Exchange(
   }
 
   /**
-   * Any thread: sends what comes before the body.
+   * Starts a streamed response by setting its status and headers. Can be called from any thread.
    *
-   * @param length of the body in bytes; -1 when nobody knows
+   * @param length the body length in bytes, or -1 if unknown
    */
   ResponseStream begin(Answer answer, String contentType, long length) {
     HttpServerResponse response = request.response();
@@ -80,17 +80,17 @@ record Exchange(
     return new ResponseStream(context, response);
   }
 
-  /** The body, to be read by the virtual thread that asks. */
+  /** Returns the body as a stream, to be read by the calling virtual thread. */
   BodyStream stream() {
     return BodyStream.of(request, context, gate);
   }
 
-  /** Any thread. */
+  /** Sends a response. Can be called from any thread. */
   void send(EncodedAnswer answer) {
     context.runOnContext(
         run -> {
           if (gate != null) {
-            gate.leave(); // the rest is the answer's to decide about
+            gate.leave(); // writing the response drains the rest of the body
           }
           answer.write(request, linger);
         });

@@ -18,13 +18,13 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Fields of bodies, checked: each call returns a value or throws the {@link Problem} to answer. */
+/** Validates request fields. Each method returns the value or throws a {@link Problem}. */
 public final class Fields {
 
-  /** Longest name of a room, in code points. */
+  /** Maximum length of a room name, in code points. */
   static final int MAX_ROOM_NAME = 100;
 
-  /** What a channel is called until somebody names it. */
+  /** The default name of a channel. */
   static final String UNNAMED_CHANNEL = "channel";
 
   private static final int LONGEST_URL = 2_000;
@@ -48,7 +48,7 @@ public final class Fields {
     return AccountRules.username(required(text, "username")).orElseThrow(Fields::noUsername);
   }
 
-  /** Of somebody who is to be made. */
+  /** Validates the username of a new account. */
   public static String newUsername(@Nullable String text) {
     return AccountRules.newUsername(required(text, "username")).orElseThrow(Fields::noUsername);
   }
@@ -67,7 +67,7 @@ public final class Fields {
                         + " only invisible ones"));
   }
 
-  /** An e-mail address; an empty text for none. */
+  /** Validates an email address. An empty string means no address. */
   public static String email(String text) {
     return text.isEmpty()
         ? text
@@ -75,7 +75,7 @@ public final class Fields {
             .orElseThrow(() -> Problem.invalid("email must be an address such as a@b.example"));
   }
 
-  /** Where another program is called. */
+  /** Validates the URL of a bot or an outgoing webhook. */
   public static String url(String text) {
     try {
       URI url = URI.create(text.strip());
@@ -92,7 +92,7 @@ public final class Fields {
     throw Problem.invalid("url must begin with https:// and a host");
   }
 
-  /** What can be pressed below a message. */
+  /** Validates the buttons of a message. */
   public static List<Button> buttons(@Nullable List<@Nullable ButtonFields> wanted) {
     List<Button> buttons = new ArrayList<>();
     for (ButtonFields one : wanted == null ? List.<@Nullable ButtonFields>of() : wanted) {
@@ -106,7 +106,7 @@ public final class Fields {
     return List.copyOf(buttons);
   }
 
-  /** A button as it is sent. */
+  /** A button in a request body. */
   public record ButtonFields(@Nullable String id, @Nullable String label, @Nullable String style) {
 
     private Button button() {
@@ -123,7 +123,7 @@ public final class Fields {
     }
   }
 
-  /** What a text to somebody is written in; English unless said. */
+  /** Validates a language code, which defaults to English. */
   public static String language(@Nullable String text) {
     String language = text == null ? "en" : text;
     if (!LANGUAGES.contains(language)) {
@@ -177,8 +177,8 @@ public final class Fields {
   }
 
   /**
-   * A room's name, as far as its type has one: a channel always, since people look for it by name;
-   * a group when it was given one; a direct room never.
+   * Returns the name for a room of this type. A channel always has one, because users search
+   * channels by name. It is optional for a group, and a direct room has none.
    */
   public static @Nullable String roomName(@Nullable String text, RoomType type) {
     return switch (type) {
@@ -203,7 +203,7 @@ public final class Fields {
     return name;
   }
 
-  /** User ids, each once, in the order given. */
+  /** Parses user ids, removing duplicates and preserving order. */
   public static Set<UserId> users(@Nullable List<@Nullable String> ids, String name) {
     Set<UserId> users = new LinkedHashSet<>();
     for (String id : ids == null ? List.<@Nullable String>of() : ids) {
@@ -221,7 +221,7 @@ public final class Fields {
         .orElseThrow(() -> Problem.invalid(name + " holds something that is no user id"));
   }
 
-  /** File ids, each once, in the order given. */
+  /** Parses file ids, removing duplicates and preserving order. */
   public static List<FileId> files(@Nullable List<@Nullable String> ids) {
     Set<FileId> files = new LinkedHashSet<>();
     for (String id : ids == null ? List.<@Nullable String>of() : ids) {

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Files that lie elsewhere, on their way through this server: a bounded number at a time, each with
- * a thread and a few buffers. For virtual threads, which it blocks.
+ * Streams files from a remote blob store to clients. The number of concurrent downloads is bounded,
+ * and each uses one thread and a few buffers. Blocking; call on a virtual thread.
  */
 final class Forwarder {
 
@@ -19,17 +19,17 @@ final class Forwarder {
   private static final int BUFFER_BYTES = 64 * 1024;
   private static final Duration RETRY = Duration.ofSeconds(5);
 
-  /** Files under way at the same time. */
+  /** Maximum number of concurrent downloads. */
   private static final int LEAVING = 200;
 
   private final Semaphore places = new Semaphore(LEAVING);
 
   /**
-   * Sends a file as fast as its reader takes it.
+   * Sends a file as fast as the client reads it.
    *
-   * @param begin sends what comes before the bytes; asked when the first of them are there
-   * @throws Problem when nothing was sent yet
-   * @throws IOException when it broke off under way
+   * @param begin starts the response; called once the first bytes have been read
+   * @throws Problem if it fails before anything was sent
+   * @throws IOException if it fails during the transfer
    */
   void forward(FilePart part, Supplier<ResponseStream> begin) throws IOException {
     if (!places.tryAcquire()) {

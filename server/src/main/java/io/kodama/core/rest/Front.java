@@ -26,11 +26,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Between the event loops and the handlers. A request of an ordinary call has its body read first,
- * which costs no more than its bytes, and takes one of a fixed number of slots only then, so that
- * slow senders cannot take all of them. Where a body may be large the caller is authenticated
- * first; of the slots, users who send such ones have a few. Without a free slot the answer is 503
- * at once. One user can occupy only a part of each pool.
+ * Dispatches requests from the event loops to handlers on virtual threads.
+ *
+ * <p>An ordinary request acquires one of a fixed number of slots only after its body has been read,
+ * so slow senders cannot exhaust the slots. If the body may be large, the caller is authenticated
+ * first, and such uploads by users may hold only a few slots. If no slot is free, the request gets
+ * 503 immediately. One user can occupy only a part of each pool.
  */
 public final class Front {
 
@@ -39,7 +40,7 @@ public final class Front {
 
   private static final int UPLOADS = 8;
 
-  /** Files of any size that arrive at the same time; each has a thread and a few buffers. */
+  /** Maximum number of concurrent streamed uploads. Each uses one thread and a few buffers. */
   private static final int ARRIVING = 200;
 
   private final Authentication authentication;
@@ -48,7 +49,7 @@ public final class Front {
   private final Duration linger;
   private final Semaphore slots;
 
-  /** Large bodies of users under way; each has a slot besides. */
+  /** Limits the large bodies that users send concurrently. Each also holds a slot. */
   private final Semaphore uploads = new Semaphore(UPLOADS);
 
   private final Semaphore arriving = new Semaphore(ARRIVING);
@@ -71,7 +72,7 @@ public final class Front {
     this.requestsPerUser = new UserLimit(maxRequests - maxRequests / 4, "requests");
   }
 
-  /** Event loop. */
+  /** Runs on the event loop. */
   void serve(RoutingContext routing, Endpoint endpoint) {
     Context context = routing.vertx().getOrCreateContext();
     HttpServerRequest request = routing.request();
@@ -120,7 +121,10 @@ public final class Front {
     }
   }
 
-  /** Virtual thread. A slow reader does not keep its slot in the pool. */
+  /**
+   * Runs on a virtual thread. Releases the slot before sending, so that a slow reader does not hold
+   * it.
+   */
   private void respond(Exchange exchange, @Nullable Buffer body, Semaphore pool) {
     UserId user = null;
     Answer answer;
@@ -170,7 +174,7 @@ public final class Front {
   }
 
   /**
-   * @param user whose limits apply; null for none
+   * @param user the user whose limits apply, or null for none
    */
   private Answer run(
       Exchange exchange, Caller caller, @Nullable UserId user, @Nullable Buffer body) {

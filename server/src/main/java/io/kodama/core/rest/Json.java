@@ -38,8 +38,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * The one way JSON is read and written: typed records, {@code snake_case}, unknown fields ignored,
- * nothing converted from one type into another, no text that cannot be stored. Thread-safe.
+ * Reads and writes the API's JSON: typed records, {@code snake_case} names, unknown fields ignored,
+ * no type coercion, and no text that the database cannot store. Thread-safe.
  */
 public final class Json {
 
@@ -56,9 +56,9 @@ public final class Json {
   private Json() {}
 
   /**
-   * Reads a body.
+   * Parses a request body.
    *
-   * @throws Problem with {@code invalid} when it is not such an object
+   * @throws Problem with code {@code invalid} if the body does not match the type
    */
   public static <T> T read(byte[] body, Class<T> type) {
     try {
@@ -116,7 +116,7 @@ public final class Json {
         .addSerializer(Profile.class, new ProfileSerializer());
   }
 
-  /** Whether a text has neither NUL nor a lone surrogate. */
+  /** Returns whether the text contains neither NUL nor an unpaired surrogate. */
   public static boolean isText(String text) {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
@@ -188,7 +188,7 @@ public final class Json {
     }
   }
 
-  /** Its fields stand among those of the user whose profile it is. */
+  /** Writes a profile's fields inline in the enclosing user object. */
   private static final class ProfileSerializer extends StdSerializer<Profile> {
     private static final long serialVersionUID = 1L;
 
@@ -213,7 +213,7 @@ public final class Json {
     }
   }
 
-  /** A file by itself, or its fields among those of where it was sent. */
+  /** Writes an attachment as an object, or inline when unwrapped. */
   private static final class AttachmentSerializer extends StdSerializer<Attachment> {
     private static final long serialVersionUID = 1L;
 
@@ -247,7 +247,7 @@ public final class Json {
     }
   }
 
-  /** A message by itself, or its fields among those of what is said about it. */
+  /** Writes a message as an object, or inline when unwrapped. */
   private static final class MessageSerializer extends StdSerializer<Message> {
     private static final long serialVersionUID = 1L;
 

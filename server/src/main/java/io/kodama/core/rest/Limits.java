@@ -7,18 +7,18 @@ import io.kodama.platform.ratelimit.RateLimiter.Decision;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Holds back who is too fast, by throwing the {@link Problem} to answer. Blocks for a moment. */
+/** Enforces rate limits by throwing a {@link Problem}. Blocks briefly. */
 public final class Limits {
 
   private static final Duration WAIT = Duration.ofSeconds(1);
 
-  /** Changes of messages by one person. */
+  /** Message changes per user. */
   private static final Rate CHANGES = new Rate(100, Duration.ofSeconds(1), 500);
 
-  /** Changes of one's own profile, of which everybody hears. */
+  /** Profile changes per user. Each is published to other users. */
   private static final Rate PROFILES = new Rate(1, Duration.ofSeconds(2), 30);
 
-  /** Commands and buttons of one person: each has another program called. */
+  /** Slash commands and button presses per user. Each causes a request to an integration. */
   private static final Rate PROGRAMS = Rate.perSecond(5, 30);
 
   private final RateLimiter limiter;
@@ -33,7 +33,7 @@ public final class Limits {
     this.messages = messages;
   }
 
-  /** One guess of the password of a user who is signed in. */
+  /** Counts a password attempt by a signed-in user. */
   public void passwordBy(UserId user) {
     take("password:" + user, login);
   }
@@ -54,7 +54,7 @@ public final class Limits {
     take("profiles:" + user, PROFILES);
   }
 
-  /** Counts a message; null when it may be sent now, otherwise how long until it may. */
+  /** Counts a message. Returns null if it may be sent now, otherwise the time to wait. */
   public @Nullable Duration messageBy(UserId user) {
     return switch (ask("messages:" + user, messages)) {
       case Decision.Allowed() -> null;
@@ -69,7 +69,7 @@ public final class Limits {
     }
   }
 
-  /** Takes one permit. */
+  /** Tries to acquire one permit. */
   public Decision ask(String key, Rate rate) {
     return Waits.result(limiter.acquire(key, rate, 1), WAIT, "the rate limiter")
         .orElseGet(Decision.Allowed::new);

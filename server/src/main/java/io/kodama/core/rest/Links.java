@@ -2,22 +2,22 @@ package io.kodama.core.rest;
 
 import java.util.Optional;
 
-/** Addresses of the web chat's pages, for people to be sent to. */
+/** Builds public URLs of the web app and the API. */
 public final class Links {
 
   private final Optional<String> publicUrl;
   private final String basePath;
 
   /**
-   * @param publicUrl where people reach the server; empty: where the caller did
-   * @param basePath what stands before all paths there
+   * @param publicUrl the server's public URL; if empty, it is derived from each request
+   * @param basePath the prefix of all public paths
    */
   public Links(Optional<String> publicUrl, String basePath) {
     this.publicUrl = publicUrl;
     this.basePath = basePath;
   }
 
-  /** A path of the API as somebody outside has to ask for it. */
+  /** Returns the public path of an API route. */
   public String api(String path) {
     return basePath + Api.BASE + path;
   }
@@ -26,12 +26,12 @@ public final class Links {
     return base(call) + "/invite/" + code;
   }
 
-  /** Where programs write. */
+  /** Returns the URL of an incoming webhook. */
   public String webhook(Call call, String secret) {
     return at(call, "/webhooks/" + secret);
   }
 
-  /** A path of the API as a whole address. */
+  /** Returns the absolute URL of an API route. */
   public String at(Call call, String path) {
     return base(call) + Api.BASE + path;
   }
@@ -40,18 +40,18 @@ public final class Links {
     return base(call) + "/reset/" + code;
   }
 
-  /** Where a company's provider sends people back to. */
+  /** Returns the redirect URI for an identity provider. */
   public String comeback(Call call, String provider) {
     return base(call) + "/sign-in/" + provider;
   }
 
-  /** What browsers tie passkeys to: scheme, host and port alone. */
+  /** Returns the origin (scheme, host and port) to which browsers bind passkeys. */
   public String origin(Call call) {
     String base = base(call);
     return base.substring(0, base.length() - basePath.length());
   }
 
-  /** Where people reach the server. */
+  /** Returns the server's public base URL. */
   private String base(Call call) {
     return publicUrl.orElse(call.server() + basePath);
   }

@@ -33,7 +33,7 @@ final class LongResponses {
   private final Forwarder forwarder = new Forwarder();
 
   /**
-   * @param user null for an administrative export, which users cannot crowd out
+   * @param user null for an administrative export, which has a separate pool
    */
   void sendArchive(Exchange exchange, Answer answer, Answer.Stream stream, @Nullable UserId user) {
     Semaphore pool = user == null ? adminArchives : userArchives;

@@ -28,7 +28,7 @@ public enum Permission {
     ANYONE,
     /** Users and bots, and API keys that act for one with the {@code Kodama-User} header. */
     USERS_AND_BOTS,
-    /** The same without bots. */
+    /** Like {@code USERS_AND_BOTS}, but without bots. */
     USERS,
     /** Server administrators and API keys. */
     ADMINISTRATORS
@@ -48,7 +48,7 @@ public enum Permission {
     return callers;
   }
 
-  /** All of these are required. */
+  /** Returns the rights that are all required. */
   Set<Right> rights() {
     return rights;
   }

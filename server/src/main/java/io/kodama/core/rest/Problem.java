@@ -7,15 +7,15 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that is not granted, as the caller hears of it: problem details of RFC 9457. It is
- * thrown by whoever finds out, and answered in one place; it has no stack trace, because it is no
- * fault of ours.
+ * A rejected request, returned to the caller as RFC 9457 problem details. It is thrown where the
+ * error is detected and converted to a response in one place. It has no stack trace, because it
+ * does not indicate a bug.
  */
 public final class Problem extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  /** Every {@code code} there is; the wire form is the name in lower case. */
+  /** The values of {@code code}. The wire form is the lowercase name. */
   public enum Code {
     UNAUTHENTICATED(401, "No valid token"),
     TOKEN_EXPIRED(401, "Token expired"),
@@ -109,7 +109,7 @@ public final class Problem extends RuntimeException {
     return new Problem(code, detail, null);
   }
 
-  /** What was sent cannot be understood or is out of bounds. */
+  /** The input is malformed or out of range. */
   public static Problem invalid(String detail) {
     return new Problem(Code.INVALID, detail, null);
   }
@@ -118,24 +118,27 @@ public final class Problem extends RuntimeException {
     return new Problem(Code.NOT_ALLOWED, detail, null);
   }
 
-  /** Absent, or not visible to the caller: the two cannot be told apart from outside. */
+  /**
+   * The resource does not exist or is not visible to the caller. The two cases are
+   * indistinguishable by design.
+   */
   public static Problem notFound(String what) {
     return new Problem(Code.NOT_FOUND, "there is no such " + what, null);
   }
 
   /**
-   * Somebody else changed the message first.
+   * The message was changed concurrently.
    *
-   * @param message as it is now
+   * @param message its current version
    */
   public static Problem changed(Message message) {
     return new Problem(Code.CHANGED, "the message was changed since", null, message, null, null);
   }
 
   /**
-   * The password is right, and not enough.
+   * The password is correct, but a two-factor code is also required.
    *
-   * @param ticket with which to go on
+   * @param ticket the ticket with which to continue the sign-in
    */
   public static Problem secondStep(String ticket) {
     return new Problem(
@@ -147,7 +150,7 @@ public final class Problem extends RuntimeException {
         null);
   }
 
-  /** A file is more than the server or its sender may keep. */
+  /** A file exceeds the storage quota of the server or of its sender. */
   public static Problem overQuota(String detail, Quota quota) {
     return new Problem(Code.OVER_QUOTA, detail, null, null, null, quota);
   }
@@ -205,7 +208,7 @@ public final class Problem extends RuntimeException {
     return answer;
   }
 
-  /** The document that is sent. */
+  /** The response body. */
   record Document(
       String type,
       int status,
@@ -217,11 +220,11 @@ public final class Problem extends RuntimeException {
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Quota quota) {}
 
   /**
-   * What something does not fit in.
+   * The exceeded quota.
    *
    * @param of {@code server} or {@code person}
-   * @param bytes what may be kept
-   * @param left how much of it is free
+   * @param bytes the size of the quota
+   * @param left the remaining bytes
    */
   public record Quota(String of, long bytes, long left) {}
 }

@@ -14,14 +14,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The body of an answer, sent while it is written: one part at a time, and the next one only when
- * the client has taken that. For one virtual thread, which it blocks.
+ * Streams a response body in chunks, sending each only after the previous write has completed. Used
+ * by a single virtual thread, which it blocks.
  */
 final class ResponseStream extends OutputStream {
 
   private static final int PART = 64 * 1024;
 
-  /** How long a client may take for a part. */
+  /** How long the client may take to accept one chunk. */
   private static final Duration SILENCE = Duration.ofSeconds(30);
 
   private final Context context;
@@ -63,7 +63,7 @@ final class ResponseStream extends OutputStream {
                 .onSuccess(taken::complete)
                 .onFailure(taken::completeExceptionally);
           } catch (IllegalStateException e) {
-            taken.completeExceptionally(e); // the client has gone
+            taken.completeExceptionally(e); // the client has disconnected
           }
         });
     try {
@@ -76,7 +76,7 @@ final class ResponseStream extends OutputStream {
     }
   }
 
-  /** Sends the rest. That the answer is whole is for its owner to say. */
+  /** Sends the buffered bytes. The caller is responsible for ending the response. */
   @Override
   public void close() throws IOException {
     if (part.size() > 0) {

@@ -18,7 +18,7 @@ final class UserLimit {
   private final ConcurrentHashMap<UserId, Integer> inUse = new ConcurrentHashMap<>();
 
   /**
-   * @param what the plural of what is counted, for the error message
+   * @param what the plural name of the counted resource, for the error message
    */
   UserLimit(int max, String what) {
     this.max = max;
@@ -32,8 +32,10 @@ final class UserLimit {
   }
 
   /**
-   * @param user null for a caller who is not a user and is not limited here
-   * @throws Problem 429 if the user already has the maximum
+   * Acquires a permit.
+   *
+   * @param user null for a caller that is not a user, which is not limited
+   * @throws Problem 429 if the user already holds the maximum
    */
   Permit acquire(@Nullable UserId user) {
     if (user == null) {

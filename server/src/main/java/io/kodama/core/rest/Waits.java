@@ -9,14 +9,14 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Bounded waits of a virtual thread for what a port does elsewhere. */
+/** Waits on a virtual thread for an asynchronous result, with a timeout. */
 public final class Waits {
 
   private static final Logger LOG = LoggerFactory.getLogger(Waits.class);
 
   private Waits() {}
 
-  /** The result, or nothing when it failed, was null, or did not come in time. */
+  /** Returns the result, or empty if it is null, failed or timed out. */
   public static <T> Optional<T> result(CompletionStage<T> stage, Duration bound, String what) {
     try {
       return Optional.ofNullable(

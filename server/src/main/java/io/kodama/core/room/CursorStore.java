@@ -9,7 +9,7 @@ import io.kodama.platform.db.Sql;
 import java.util.List;
 import java.util.Map;
 
-/** How far each device has acknowledged each room. */
+/** The delivery position that each device has acknowledged in each room. */
 public final class CursorStore {
 
   private static final Sql READ = Sql.of("cursors", "device_cursors");
@@ -22,7 +22,8 @@ public final class CursorStore {
   }
 
   /**
-   * Every room of the user with what exists and what this device has acknowledged (0 when nothing).
+   * Returns the device's cursor for every room of the user. The acknowledged position is 0 if there
+   * is none.
    */
   public List<Cursor> cursors(UserId user, DeviceId device) {
     return database.read(
@@ -38,8 +39,8 @@ public final class CursorStore {
   }
 
   /**
-   * Moves cursors forward, never back, never past what exists; rooms the user is not in are
-   * ignored.
+   * Advances cursors. A cursor never moves backward or past the newest message. Ignores rooms of
+   * which the user is not a member.
    */
   public void advance(UserId user, DeviceId device, Map<RoomId, Long> seqs) {
     if (seqs.isEmpty()) {
@@ -59,9 +60,9 @@ public final class CursorStore {
   }
 
   /**
-   * Where a device stands in a room.
+   * A device's position in a room.
    *
-   * @param acknowledged up to which {@code seq} the device has everything
+   * @param acknowledged the {@code seq} up to which the device has received all messages
    * @param newest the {@code seq} of the room's newest message
    */
   public record Cursor(RoomId roomId, long acknowledged, long newest) {}

@@ -16,9 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * One change of one user's place in one room, within a transaction that holds the room's row lock.
- */
+/** Changes one user's membership in one room, in a transaction that holds the room's row lock. */
 public final class MembershipChange {
 
   private static final Sql LOCK_ROOM = Sql.of("rooms", "lock_room");
@@ -35,7 +33,7 @@ public final class MembershipChange {
   private final UserId user;
   private final boolean roomExists;
 
-  /** Takes the lock. */
+  /** Locks the room's row. */
   public MembershipChange(Connection connection, RoomId room, UserId user) throws SQLException {
     this.connection = connection;
     this.room = room;
@@ -48,7 +46,7 @@ public final class MembershipChange {
 
   private record Place(Role role, boolean left) {}
 
-  /** Makes a user a member; who is one keeps the role. */
+  /** Adds the user as a member. An existing member keeps the current role. */
   public Added join(UserId by, Instant now) throws SQLException {
     Optional<Place> place = place();
     return place.isPresent() && !place.get().left() ? Added.UNCHANGED : add(Role.MEMBER, by, now);

@@ -41,8 +41,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rooms and members on PostgreSQL. A change of members holds the room's row lock, as a batch of
- * messages does.
+ * Rooms and members in PostgreSQL. A membership change holds the room's row lock, as a message
+ * batch does.
  */
 public final class PostgresRoomStore implements RoomStore {
 
@@ -70,8 +70,8 @@ public final class PostgresRoomStore implements RoomStore {
   private static final Sql TOTALS = Sql.of("rooms", "totals");
 
   /**
-   * Of a row of {@link #ROOMS_OF_USER}: behind the room, the member's place in it and its newest
-   * message.
+   * The column of the direct peer in {@link #ROOMS_OF_USER}, after the room, the membership and the
+   * newest message.
    */
   private static final int PEER = 10 + Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS + 1;
 
@@ -94,7 +94,7 @@ public final class PostgresRoomStore implements RoomStore {
 
   @Override
   public Created direct(RoomId idIfNew, UserId one, UserId other, Instant now) {
-    // Nearly always it stands already, and nothing is written.
+    // The room usually exists already, in which case nothing is written.
     return findDirect(one, other)
         .<Created>map(Created.Existing::new)
         .orElseGet(
@@ -141,7 +141,9 @@ public final class PostgresRoomStore implements RoomStore {
   }
 
   /**
-   * @param shownSeq of the newest message that the room shows; 0 for none
+   * A row of the room list.
+   *
+   * @param shownSeq the newest message in the room's main timeline; 0 for none
    */
   private record ActiveRoom(RoomSummary summary, Instant activity, long shownSeq) {
 
@@ -160,7 +162,7 @@ public final class PostgresRoomStore implements RoomStore {
     }
   }
 
-  /** Adds the newest messages that lie elsewhere. */
+  /** Adds the newest messages that are in the external store. */
   private List<ActiveRoom> withRemote(List<ActiveRoom> rooms) {
     Remote remote = database.remote();
     List<MessagePlace> places =
@@ -219,7 +221,10 @@ public final class PostgresRoomStore implements RoomStore {
         row.getLong(PEER + 2));
   }
 
-  /** What lies beyond the read marker, but for what does not count. The room comes first. */
+  /**
+   * Returns the number of messages after the read marker, excluding those that do not count as
+   * unread. The room's columns must come first.
+   */
   private static long unread(java.sql.ResultSet row, int readSeq, int skipped) throws SQLException {
     return Math.max(0, row.getLong(5) - row.getLong(readSeq) - row.getLong(skipped));
   }
@@ -485,8 +490,8 @@ public final class PostgresRoomStore implements RoomStore {
     if (marks.isEmpty()) {
       return List.of();
     }
-    // One row per member, in the order of the primary key: two batches cannot deadlock, and the
-    // furthest mark wins.
+    // Keep the furthest marker per member, in primary key order, so that two batches cannot
+    // deadlock.
     Map<String, ReadMark> furthest = new TreeMap<>();
     for (ReadMark mark : marks) {
       String place = "%020d/%020d".formatted(mark.roomId().value(), mark.userId().value());

@@ -29,11 +29,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes rooms within a transaction: one or a thousand, with few or 100,000 members, by the same
- * four statements.
+ * Creates rooms in a transaction. It uses the same four statements for one room or a thousand, with
+ * a few members or 100,000.
  *
- * <p>A pair has one direct room: the unique index decides between two who make it at the same
- * moment. The second waits for the first to commit and then reads that room.
+ * <p>Two users have one direct room. If two transactions create it concurrently, the unique index
+ * decides: the second waits for the first to commit and then reads that room.
  */
 final class RoomCreation {
 
@@ -48,14 +48,14 @@ final class RoomCreation {
     this.connection = connection;
   }
 
-  /** A direct room's two, the lower id first. */
+  /** The two users of a direct room, lower ID first. */
   record Pair(long low, long high) {
     static Pair of(UserId one, UserId other) {
       return new Pair(Math.min(one.value(), other.value()), Math.max(one.value(), other.value()));
     }
   }
 
-  /** A room with everybody who is to be in it, each once, the owner first. */
+  /** A room with its distinct members, owner first. */
   private record Plan(NewRoom wanted, List<UserId> members, @Nullable Pair pair) {
 
     static Plan of(NewRoom room) {
@@ -94,7 +94,10 @@ final class RoomCreation {
 
   private record NewMember(RoomId room, UserId user, Role role, Instant now) {}
 
-  /** One result per room, in order. A room with unknown users is not made; the others are. */
+  /**
+   * Returns one result per room, in order. Rooms with unknown users are skipped; the others are
+   * created.
+   */
   List<Created> run(List<NewRoom> rooms) throws SQLException {
     List<Plan> plans = rooms.stream().map(Plan::of).toList();
     Set<UserId> known = existingUsers(plans);
@@ -121,7 +124,7 @@ final class RoomCreation {
     return results;
   }
 
-  /** The direct room of a pair, when it stands. */
+  /** Returns the direct room of a pair, if it exists. */
   Optional<Room> findDirect(Pair pair) throws SQLException {
     return Optional.ofNullable(findDirect(List.of(pair)).get(pair));
   }

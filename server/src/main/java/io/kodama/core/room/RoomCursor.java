@@ -7,9 +7,9 @@ import java.time.Instant;
 import java.util.Base64;
 
 /**
- * Where a page of the room list ended; opaque to clients.
+ * The position at which a page of the room list ended. Opaque to clients.
  *
- * @param activity a timestamp that PostgreSQL reads
+ * @param activity a timestamp that PostgreSQL can parse
  */
 record RoomCursor(String activity, long roomId) {
 
@@ -19,9 +19,9 @@ record RoomCursor(String activity, long roomId) {
   private static final Instant FIRST = Instant.parse("0001-01-01T00:00:00Z");
 
   /**
-   * The cursor that a client gave back.
+   * Parses a cursor from a client.
    *
-   * @throws UnknownCursorException when it was never given out
+   * @throws UnknownCursorException if the server did not issue it
    */
   static RoomCursor parse(String text) {
     try {

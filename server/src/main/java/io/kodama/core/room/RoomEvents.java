@@ -16,8 +16,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened in one room, on a connection. Events are written by the transaction of the change
- * that they tell of, which holds the room's row lock.
+ * Reads and writes the events of one room, on one connection. An event is written by the
+ * transaction that makes the change, which holds the room's row lock.
  */
 final class RoomEvents {
 
@@ -58,7 +58,7 @@ final class RoomEvents {
     }
   }
 
-  /** The newest that happened after one of these messages, the newest first. */
+  /** Returns the newest events that follow a message in this range, newest first. */
   List<RoomEvent> between(long fromSeq, long toSeq, int limit) throws SQLException {
     try (Query statement = BETWEEN.on(connection)) {
       statement.set("room_id", room.value());

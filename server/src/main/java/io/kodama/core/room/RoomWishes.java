@@ -9,8 +9,11 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * @param level null for what the user wants in general
- * @param mutedUntil nothing of what comes before is told, also not afterwards; null for not muted
+ * A member's notification preferences for one room.
+ *
+ * @param level null to use the global preference
+ * @param mutedUntil messages before this time cause no notification, not even later; null if not
+ *     muted
  */
 public record RoomWishes(@Nullable Notify level, @Nullable Instant mutedUntil) {
   /** Reads the level and the end of the mute from two adjacent columns. */

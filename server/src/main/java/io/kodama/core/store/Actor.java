@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
  * The caller of an operation, as the audit log records it.
  *
  * @param userId null if no user is signed in
- * @param application the name of the API key, or the command; null if neither is used
- * @param address of the client; empty for this machine
- * @param credential what the caller authenticated with; it is not written to the audit log
+ * @param application the name of the API key or the command; null if neither is used
+ * @param address the client's address; empty for this machine
+ * @param credential the credential that the caller authenticated with; it is not written to the
+ *     audit log
  */
 public record Actor(
     @Nullable UserId userId, @Nullable String application, String address, Credential credential) {

@@ -4,19 +4,19 @@ import io.kodama.model.Message;
 import java.util.List;
 
 /**
- * Some changes of a room.
+ * A page of a room's changed messages.
  *
- * @param messages ascending by {@code rev}, in their present state
- * @param rev where a reader stands who has taken them
- * @param lastRev where the room stood
- * @param hasMore whether there are more
+ * @param messages in their current state, ascending by {@code rev}
+ * @param rev the revision that a reader has reached after applying this page
+ * @param lastRev the room's latest revision at the time of the read
+ * @param hasMore whether more changes follow
  */
 public record ChangePage(List<Message> messages, long rev, long lastRev, boolean hasMore) {
 
   /**
-   * The first of some messages.
+   * Returns the first page of a list of changed messages.
    *
-   * @param changed ascending by {@code rev}: all there are, or more than the limit
+   * @param changed ascending by {@code rev}; either all changes or more than the limit
    */
   public static ChangePage first(List<Message> changed, int limit, long lastRev) {
     boolean hasMore = changed.size() > limit;

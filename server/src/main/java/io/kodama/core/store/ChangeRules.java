@@ -12,27 +12,29 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What may be changed of a message, and what it is then: the same in every store. */
+/**
+ * Decides which changes to a message are allowed and computes its new state. Shared by all stores.
+ */
 public final class ChangeRules {
 
-  /** Most different reactions to a message. */
+  /** The maximum number of distinct reactions to a message. */
   public static final int MAX_REACTIONS = 20;
 
-  /** Most pinned messages of a room. */
+  /** The maximum number of pinned messages in a room. */
   public static final int MAX_PINS = 100;
 
-  /** Whoever names more people at once must be an admin of the room. */
+  /** Only a room admin may mention more users than this at once. */
   public static final int MAX_NAMED = 500;
 
   private ChangeRules() {}
 
-  /** What comes of a change. */
+  /** The result of evaluating a change. */
   public sealed interface Verdict {
 
-    /** A new state, which still has the {@code rev} of the one before. */
+    /** The new state, which still has the previous {@code rev}. */
     record Becomes(Message message) implements Verdict {}
 
-    /** It is so already. */
+    /** The message is already in the requested state. */
     record Stays() implements Verdict {}
 
     record ChangedSince() implements Verdict {}
@@ -41,9 +43,11 @@ public final class ChangeRules {
   }
 
   /**
-   * @param mentions whom the text names that it is given
-   * @param reacted whether the user's reaction that the change is about stands there now
-   * @param pins how many messages the room has pinned
+   * Evaluates a change.
+   *
+   * @param mentions the mentions in the new text
+   * @param reacted whether the user currently has the reaction that the change refers to
+   * @param pins the number of pinned messages in the room
    */
   public static Verdict judge(
       Message message, Wanted wanted, List<Mention> mentions, boolean reacted, int pins) {
@@ -96,7 +100,7 @@ public final class ChangeRules {
         : new Verdict.Becomes(message.edited(edit.content(), mentions, wanted.now()));
   }
 
-  /** Why a message cannot have a text; null when it can. */
+  /** Returns the reason why the content is invalid for the message, or null if it is valid. */
   private static @Nullable Refusal flaw(Message message, String content) {
     String type = message.writtenType();
     if (MessageText.check(type, content) == MessageText.Check.TOO_LONG) {
@@ -105,7 +109,7 @@ public final class ChangeRules {
     return MessageText.isBlank(type, content) ? Refusal.BLANK : null;
   }
 
-  /** However old the message is. */
+  /** Applies a bot's update, regardless of the message's age. */
   private static Verdict answer(
       Message message, Wanted wanted, Change.Answer answer, List<Mention> mentions) {
     if (!message.userId().equals(wanted.userId())) {

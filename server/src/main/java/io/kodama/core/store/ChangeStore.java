@@ -11,40 +11,44 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of messages after they were sent. A message keeps its place; each change of one
- * gives it the room's next {@code rev}, under the lock that also gives {@code seq}. Who holds the
- * messages of a room as they were at one {@code rev}, and takes all changes after it, has what a
- * fresh read gives.
+ * Edits, deletions, reactions and pins of sent messages. A message keeps its {@code seq}. Each
+ * change assigns it the room's next {@code rev}, under the lock that also assigns {@code seq}. A
+ * reader that has a room's messages as of one {@code rev} and applies all later changes ends up
+ * with the result of a fresh read.
  */
 public interface ChangeStore {
 
-  /** Something that a member wants changed of a message. */
+  /** A change to a message that a member requests. */
   sealed interface Change {
 
-    /** The text that it has then; null where that stays. */
+    /** Returns the new text, or null if the text does not change. */
     default @Nullable String content() {
       return null;
     }
 
     /**
-     * @param content empty to leave nothing but the message's files
-     * @param rev the state that was edited; null: whatever it is
+     * An edit.
+     *
+     * @param content empty to keep only the message's files
+     * @param rev the revision that the edit is based on; null to skip the check
      */
     record Edit(String content, @Nullable Long rev) implements Change {}
 
     /**
-     * What a program has a message of its own be after somebody pressed a button.
+     * A bot's update of its own message in response to a button press.
      *
-     * @param content null: as it is
-     * @param buttons in the place of those that it has
+     * @param content null to keep the text
+     * @param buttons replace the current buttons
      */
     record Answer(@Nullable String content, List<Button> buttons) implements Change {}
 
     record Delete() implements Change {}
 
     /**
-     * @param reaction as {@link io.kodama.model.ReactionText} writes it
-     * @param on whether to add the member's reaction or to take it away
+     * A change of a reaction.
+     *
+     * @param reaction in the canonical form of {@link io.kodama.message.ReactionText}
+     * @param on true to add the member's reaction, false to remove it
      */
     record React(String reaction, boolean on) implements Change {}
 
@@ -52,10 +56,10 @@ public interface ChangeStore {
   }
 
   /**
-   * A change of one message.
+   * A request to change one message.
    *
-   * @param moderates whether the member may delete what others wrote
-   * @param notBefore older messages cannot be edited any more
+   * @param moderates whether the member may delete other users' messages
+   * @param notBefore messages older than this can no longer be edited
    */
   record Wanted(
       RoomId roomId,
@@ -66,76 +70,82 @@ public interface ChangeStore {
       Instant notBefore,
       Instant now) {}
 
-  /** What became of it. */
+  /** The result of a request. */
   sealed interface Outcome {
 
-    /** The message is as it was wanted, by this change or already. */
+    /** The message is in the requested state, whether or not this request changed it. */
     record Done(Message message) implements Outcome {}
 
     record Refused(Refusal refusal) implements Outcome {}
 
-    /** Somebody changed it since; this is its state. */
+    /** The message was changed concurrently. Holds its current state. */
     record ChangedSince(Message message) implements Outcome {}
   }
 
-  /** Why a message stays as it is. */
+  /** The reason why a change is rejected. */
   enum Refusal {
     /** The room has no such message. */
     NO_MESSAGE,
-    /** It is somebody else's. */
+    /** The message belongs to another user. */
     NOT_ALLOWED,
-    /** The time in which it could be edited is over. */
+    /** The edit window has expired. */
     TOO_LATE,
-    /** The new content is longer than the message's type may have it. */
+    /** The new content exceeds the length limit of the message's type. */
     TOO_LONG,
-    /** The new text shows nothing, and there are no files. */
+    /** The new text is blank and the message has no files. */
     BLANK,
-    /** The new text names everybody, and they are many: that is for the room's admins. */
+    /** The new text mentions all members of a large room, which only room admins may do. */
     NAMES_TOO_MANY,
     DELETED,
-    /** It has {@link ChangeRules#MAX_REACTIONS} different reactions. */
+    /** The message already has {@link ChangeRules#MAX_REACTIONS} distinct reactions. */
     TOO_MANY_REACTIONS,
-    /** The room has {@link ChangeRules#MAX_PINS} pinned messages. */
+    /** The room already has {@link ChangeRules#MAX_PINS} pinned messages. */
     TOO_MANY_PINS
   }
 
   /**
-   * Changes messages, in this order and in one transaction.
+   * Applies changes in order, in one transaction.
    *
-   * @return one outcome for each
-   * @throws StoreUnavailableException when it is not known whether anything was changed; call again
+   * @return one outcome per change
+   * @throws StoreUnavailableException if the outcome is unknown; the call can be retried
    */
   List<Outcome> apply(List<Wanted> changes);
 
   /**
-   * Messages that were changed after a {@code rev}, ascending by {@code rev}, as they are now.
+   * Returns the current state of the messages that changed after a {@code rev}, ascending by {@code
+   * rev}.
    *
-   * @param minSeq leaves out older messages
-   * @return empty when the room is gone
+   * @param minSeq excludes older messages
+   * @return an empty page if the room does not exist
    */
   ChangePage after(RoomId room, long rev, long minSeq, int limit);
 
-  /** Whose own reactions were changed after one {@code rev}, up to another. */
+  /** Returns the per-user reaction changes after one {@code rev}, up to and including another. */
   List<OwnReaction> ownReactions(RoomId room, long afterRev, long toRev);
 
   /**
-   * @param on whether it was added last, or taken away
+   * One user's reaction.
+   *
+   * @param on true if it was last added, false if it was removed
    */
   record OwnReaction(long seq, String reaction, UserId userId, boolean on) {}
 
-  /** Who reacted to messages of a room, as it is now; those without reactions cost nothing. */
+  /**
+   * Returns the current per-user reactions to messages of a room. Messages without reactions are
+   * not queried.
+   */
   List<OwnReaction> reactionsTo(RoomId room, List<Message> messages);
 
-  /** Messages as one reader sees them, who learns which reactions are their own. */
+  /** Returns the messages with the reader's own reactions marked. */
   List<Message> seenBy(UserId reader, List<Message> messages);
 
-  /** The pinned messages of a room, pinned last first. */
+  /** Returns a room's pinned messages, most recently pinned first. */
   List<Message> pinned(RoomId room);
 
   /**
-   * Who reacted to a message, the last first.
+   * Lists the users who reacted to a message, most recent first.
    *
-   * @param cursor of the page before, or null
+   * @param cursor the cursor from the previous page, or null
    */
   Slice<UserId> reactors(
       RoomId room, long seq, String reaction, @Nullable String cursor, int limit);

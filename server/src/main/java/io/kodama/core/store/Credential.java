@@ -10,16 +10,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a token or a link depends on. It is valid only while neither its owner, nor an issuer, nor
- * its API key has had it revoked. {@code auth.Revocations} checks this each time it is used.
+ * The dependencies of a token or link. It is valid only as long as it has not been revoked for its
+ * owner, an issuer or its API key. {@code auth.Revocations} checks this on every use.
  *
  * @param owner the user that it acts for; null for an API key that acts for no user
- * @param issuers the administrators through whom it was obtained, the most recent first
+ * @param issuers the administrators through whom it was obtained, most recent first
  * @param apiKeyId the API key through which it was obtained; 0 for none and for the configured key
  */
 public record Credential(@Nullable Holder owner, List<Holder> issuers, long apiKeyId) {
 
-  /** Depends on nothing, like a command that the operator runs. */
+  /** A credential without dependencies, as for a command that the operator runs. */
   public static final Credential NONE = new Credential(null, List.of(), 0);
 
   private static final String SESSION_MARK = "s";
@@ -31,10 +31,10 @@ public record Credential(@Nullable Holder owner, List<Holder> issuers, long apiK
   }
 
   /**
-   * A user's part in a credential.
+   * The owner or an issuer of a credential.
    *
-   * @param epoch the user's {@link Standing#epoch} when it was issued, or {@link #SESSION}
-   * @param id of the user's session or token; 0 for none
+   * @param epoch the user's {@link Standing#epoch} at the time of issue, or {@link #SESSION}
+   * @param id the ID of the user's session or token; 0 for none
    */
   public record Holder(UserId userId, long epoch, long id) {
 
@@ -45,7 +45,7 @@ public record Credential(@Nullable Holder owner, List<Holder> issuers, long apiK
       return userId + "_" + (epoch == SESSION ? SESSION_MARK : Long.toString(epoch)) + "_" + id;
     }
 
-    /** A user id alone is epoch 0: links of release 2 have that form. */
+    /** A bare user ID means epoch 0. Links from release 2 have that form. */
     private static Holder parse(String text) {
       String[] parts = text.split("_", 3);
       UserId user = new UserId(Long.parseLong(parts[0]));
@@ -72,8 +72,8 @@ public record Credential(@Nullable Holder owner, List<Holder> issuers, long apiK
   }
 
   /**
-   * What a credential depends on that this credential's owner issues to a user. The result has no
-   * owner yet.
+   * Returns the dependencies of a credential that this credential's owner issues to a user. The
+   * result has no owner yet.
    *
    * @param ownerEpoch the current epoch of this credential's owner; ignored without an owner
    */
@@ -97,7 +97,7 @@ public record Credential(@Nullable Holder owner, List<Holder> issuers, long apiK
   }
 
   /**
-   * Whether the owner and all issuers still accept this credential.
+   * Returns whether this credential is still valid for its owner and all issuers.
    *
    * @param standings returns null for a user whose status never changed
    */

@@ -5,7 +5,7 @@ import io.kodama.model.UserId;
 /**
  * One member's reaction to a message.
  *
- * @param rev of the change that added it, or took it away
- * @param on false once it was taken away, of which the member's other devices have to hear
+ * @param rev the revision of the change that added or removed it
+ * @param on false after removal; the record remains so that the member's other devices are notified
  */
 public record GivenReaction(UserId userId, String reaction, long rev, boolean on) {}

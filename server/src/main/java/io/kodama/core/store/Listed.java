@@ -3,13 +3,13 @@ package io.kodama.core.store;
 import io.kodama.model.Message;
 
 /**
- * A message in a list of one person that goes across rooms.
+ * A message in a per-user list that spans rooms.
  *
- * @param place in the list, where the highest comes first
+ * @param place the sort key; the list is in descending order
  */
 public record Listed(Message message, long place) {
 
-  /** What a page goes on from when the one before ended here. */
+  /** Returns the cursor for the page after this entry. */
   public String cursor() {
     return Long.toString(place);
   }

@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * A page of history.
  *
- * @param messages ascending by {@code seq}, without gaps, in their present state
- * @param hasMore whether there is more in the direction asked for
- * @param rev up to which change of the room the messages are as they are now
+ * @param messages in their current state, ascending by {@code seq}, without gaps
+ * @param hasMore whether there are more messages in the requested direction
+ * @param rev the room revision up to which the messages are current
  */
 public record MessagePage(List<Message> messages, boolean hasMore, long rev) {}

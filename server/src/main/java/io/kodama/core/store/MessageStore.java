@@ -14,63 +14,66 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The messages of all rooms, in their order. */
+/** The ordered messages of all rooms. */
 public interface MessageStore {
 
   /**
-   * Stores a batch in one transaction: drops what was stored before (by room, sender and client id,
-   * also twice within the batch), checks membership, gives each room its next {@code seq} values in
-   * batch order under the room's row lock, inserts. All or nothing.
+   * Stores a batch atomically. Drops duplicates (by room, sender and client ID, also within the
+   * batch), checks membership, assigns each room's next {@code seq} values in batch order under the
+   * room's row lock, and inserts the messages.
    *
-   * <p>A sender counts as a member when it is one now, or was one when the draft was accepted: a
-   * removal does not unmake what was acked before it.
+   * <p>A sender counts as a member if it is one now or was one when the draft was accepted, so a
+   * removal does not undo messages that were already acked.
    *
    * @return one outcome per draft, in order
-   * @throws UnstorableException when some draft in it cannot be stored; nothing was
-   * @throws StoreUnavailableException when unknown; call again with the same batch
+   * @throws UnstorableException if a draft cannot be stored; nothing was stored
+   * @throws StoreUnavailableException if the outcome is unknown; retry with the same batch
    */
   List<AppendOutcome> append(List<Draft> drafts);
 
   /**
-   * The same, but waits for a room that another transaction holds for some hundredths of a second
-   * at most.
+   * Like {@link #append}, but waits at most a few hundredths of a second for a room that another
+   * transaction has locked.
    *
-   * @throws StoreUnavailableException also when a room was held for longer; nothing was stored
+   * @throws StoreUnavailableException also if a room was locked for longer; nothing was stored
    */
   List<AppendOutcome> appendUnlessHeld(List<Draft> drafts);
 
   /**
-   * A page of a room's history, ascending by {@code seq}. Membership is the caller's to check.
+   * Returns a page of a room's history, ascending by {@code seq}. The caller must check membership.
    *
-   * @param known the newest message and change that the caller knows of. The page lacks nothing up
-   *     to them; of what is newer it may lack the end, as it may come from a standby.
+   * @param known the newest message and change that the caller knows of. The page is complete up to
+   *     them. It may come from a standby, so the end of anything newer may be missing.
    */
   MessagePage page(RoomId room, PageRange range, int limit, RoomHead known);
 
-  /** The same of some of the room's messages; {@code hasMore} and the limit count those alone. */
+  /**
+   * Returns a page of the selected messages of a room. {@code hasMore} and the limit count only
+   * selected messages.
+   */
   MessagePage page(RoomId room, Selection selection, PageRange range, int limit, RoomHead known);
 
-  /** Where each room stands that exists. */
+  /** Returns the latest position of each of these rooms that exists. */
   Map<RoomId, RoomHead> heads(Collection<RoomId> rooms);
 
-  /** Those of the messages that are stored. */
+  /** Returns the given keys whose messages are stored. */
   Set<MessageKey> stored(Collection<MessageKey> keys);
 
   /**
-   * Whether a text names everybody in a room with more than {@link ChangeRules#MAX_NAMED} others,
-   * of which its writer is no admin.
+   * Returns whether a text mentions all members of a room that has more than {@link
+   * ChangeRules#MAX_NAMED} other members and of which the author is not an admin.
    */
   boolean namesTooMany(RoomId room, UserId writer, String content);
 
   /**
-   * Whether files that a member sent to a room wait there for their message, each of them, and none
-   * since before a time.
+   * Returns whether all of these files were uploaded to the room by the member, no earlier than the
+   * given time, and are still unattached.
    */
   boolean haveFiles(RoomId room, UserId sender, List<FileId> files, Instant since);
 
   /**
-   * Reads a contiguous run {@code fromSeq..toSeq}, both included, at most {@code limit} of it,
-   * ascending.
+   * Reads up to {@code limit} messages of the inclusive range {@code fromSeq..toSeq}, in ascending
+   * order.
    */
   List<Message> run(RoomId room, long fromSeq, long toSeq, int limit);
 }

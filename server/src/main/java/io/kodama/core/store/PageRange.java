@@ -1,6 +1,6 @@
 package io.kodama.core.store;
 
-/** Which part of a room's history. */
+/** Selects a part of a room's history. */
 public sealed interface PageRange {
 
   /** The oldest messages with a {@code seq} greater than this. */

@@ -8,12 +8,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What others see of somebody besides their names; null for what people do not tell of themselves.
+ * A user's public profile, apart from the names. Fields that the user has not set are null.
  *
- * @param reading how the name is said, in kana or Latin letters
- * @param pictureId of the present picture; another one has another id
- * @param bot whether it is a program's account
- * @param deactivated whether the account is deactivated; false for a removed user
+ * @param reading the pronunciation of the name, in kana or Latin letters
+ * @param pictureId the ID of the current avatar; each avatar has a different ID
+ * @param bot whether it is a bot account
+ * @param deactivated whether the account is deactivated; false for a deleted user
  */
 public record Profile(
     @Nullable String reading,
@@ -26,13 +26,16 @@ public record Profile(
   public static final Profile EMPTY = new Profile(null, null, null, null, false, false);
 
   /**
-   * What somebody is doing now: an emoji, a text or both.
+   * A custom status: an emoji, a text or both.
    *
-   * @param until when it is over; null until it is changed
+   * @param until when it expires; null if it lasts until changed
    */
   public record Status(@Nullable String emoji, @Nullable String text, @Nullable Instant until) {}
 
-  /** When somebody works, by the clock of their zone; beyond midnight where it ends earlier. */
+  /**
+   * A user's working hours in the user's time zone. They span midnight if the end is before the
+   * start.
+   */
   public record WorkingHours(Set<DayOfWeek> days, LocalTime from, LocalTime to, ZoneId zone) {
 
     public WorkingHours {

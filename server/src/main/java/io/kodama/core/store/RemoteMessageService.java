@@ -4,23 +4,23 @@ import io.kodama.platform.config.CassandraConfig;
 import io.kodama.platform.db.StoreUnavailableException;
 
 /**
- * Opens a {@link RemoteMessageStore} that others run. Its adapter is a library of its own, which a
- * server loads only when it is told of such a store; it is found by {@link
- * java.util.ServiceLoader}.
+ * Connects to a {@link RemoteMessageStore}. The adapter is a separate library, which the server
+ * loads with {@link java.util.ServiceLoader} only if such a store is configured.
  */
 public interface RemoteMessageService {
 
   /**
-   * Reaches the store, and makes what it needs there if it may. Blocks.
+   * Connects to the store and, if permitted, creates its schema. Blocks.
    *
-   * @throws StoreUnavailableException when it does not answer, or refuses; it may be starting
+   * @throws StoreUnavailableException if the store does not respond or rejects the connection; it
+   *     may still be starting
    */
   Reached reach(CassandraConfig config);
 
-  /** A store that is used over the network. */
+  /** A store that is connected over the network. */
   interface Reached extends RemoteMessageStore {
 
-    /** Whether it answered a moment ago. Does not block. */
+    /** Returns whether the store responded recently. Does not block. */
     boolean isReady();
   }
 }

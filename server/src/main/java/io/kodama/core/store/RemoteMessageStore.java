@@ -9,74 +9,78 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Port: where messages lie when they are too many for the database that keeps everything else, each
- * with all that has happened to it.
+ * An external store for messages and their changes, for installations with too many messages for
+ * the main database.
  *
- * <p>The database decides which messages there are: it locks the room, says the next {@code seq}
- * and commits the new end of the room only when its messages are here for good. So what lies here
- * above a room's end is nothing yet: a write that came to no commit, which the next one replaces. A
- * message is changed in the database too, under the same lock, and comes back here afterwards.
- * While it has a row there it is read there, whatever lies here.
+ * <p>The database decides which messages exist: it locks the room, assigns the next {@code seq} and
+ * commits the room's new head only after the messages are durable here. An entry above a room's
+ * head is therefore an uncommitted write, which the next write replaces. A message is also changed
+ * in the database, under the same lock, and is moved back here afterwards. While it has a row in
+ * the database, that row takes precedence.
  *
- * <p>Whoever failed to commit has such texts erased soon. Where a process died before it could, or
- * its write arrives later still, they stay until the next messages of the room. That is not for
- * long: what was to be sent is tried again until it is a message, and takes as many places.
+ * <p>A writer that fails to commit erases its entries soon afterwards. If the process crashes
+ * first, or its write arrives even later, the entries remain until the room's next messages
+ * overwrite them. That does not take long, because the drafts are retried until they are stored and
+ * then occupy the same number of positions.
  *
- * <p>Thread-safe; calls block, and are interrupted when the caller cannot wait any longer. Those
- * that cannot be answered throw {@link StoreUnavailableException}; it is then not known what a
- * write did, and it may be repeated.
+ * <p>Thread-safe. Calls block, and are interrupted when the caller's deadline passes. A call that
+ * cannot be completed throws {@link StoreUnavailableException}; the outcome of a write is then
+ * unknown, and the write may be retried.
  */
 public interface RemoteMessageStore extends AutoCloseable {
 
   /**
-   * Puts messages in their places, and returns when that can no longer be lost. Of two writes to
-   * one place the one with the greater number stays, whole, whichever arrives last.
+   * Writes messages at their positions and returns when they are durable. Of two writes to one
+   * position, the one with the greater number wins entirely, regardless of arrival order.
    *
    * @param number greater than that of any earlier write to these rooms
-   * @param reactions to those that have any
+   * @param reactions the reactions of the messages that have any
    */
   void put(long number, List<Message> messages, Map<MessagePlace, List<GivenReaction>> reactions);
 
-  /** The same for messages to which nobody reacted. */
+  /** Writes messages that have no reactions. */
   default void put(long number, List<Message> messages) {
     put(number, messages, Map.of());
   }
 
-  /** What lies between two places of a room, both included, ascending. */
+  /** Reads the entries in an inclusive range of a room, in ascending order. */
   List<Message> run(RoomId room, long fromSeq, long toSeq);
 
-  /** What lies in these places, in any order. */
+  /** Reads the entries at these positions, in any order. */
   List<Message> at(Collection<MessagePlace> places);
 
-  /** The reactions as they were put, for each of the places in which a message lies. */
+  /** Returns the reactions as they were written, for each position that holds a message. */
   Map<MessagePlace, List<GivenReaction>> reactions(Collection<MessagePlace> places);
 
-  /** A message had this {@code rev} when it was put. It may have a greater one by now. */
+  /** The {@code rev} that a message had when it was written. It may have a greater one by now. */
   record Changed(long rev, long seq) {}
 
-  /** Of all that were ever put with a {@code rev} after one and up to another, ascending by it. */
+  /**
+   * Returns all writes with a {@code rev} after one revision, up to and including another, in
+   * ascending order.
+   */
   List<Changed> changes(RoomId room, long afterRev, long toRev);
 
   /**
-   * Those of the messages that lie here, in any order.
+   * Finds the messages with these keys, in any order.
    *
-   * @param ends the last {@code seq} of each of their rooms; what lies above it is not looked at
+   * @param ends the last {@code seq} of each room; entries above it are ignored
    */
   List<Message> find(Collection<MessageKey> keys, Map<RoomId, Long> ends);
 
   /**
-   * Takes away all that was said in places that the database has a row for. By whom it was sent
-   * under which id stays.
+   * Erases the content at positions for which the database has a row. The sender and the client ID
+   * remain.
    *
-   * @param number as of {@link #put}
+   * @param number as in {@link #put}
    */
   void erase(long number, Collection<MessagePlace> places);
 
   /**
-   * Removes a room that is gone, with all that was ever written to it.
+   * Deletes all data of a deleted room.
    *
-   * @param number as of {@link #put}
-   * @param end where it stood last
+   * @param number as in {@link #put}
+   * @param end the room's last position
    */
   void forget(long number, RoomId room, RoomHead end);
 

@@ -9,74 +9,82 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves messages between the database and the store that may keep them, while people chat. A
- * message is always in one of both, and read wherever it is.
+ * Migrates messages between the database and the external message store while the server is
+ * running. A message is always in at least one of them, and reads find it in either.
  *
- * <p>Each step moves some messages of one room, holds it up for a moment, and is done once it
- * returns. So whoever stops, or dies, may go on where they were or begin anew, and may turn back at
- * any time. Calls block; {@link StoreUnavailableException} when it is not known what a step did.
+ * <p>Each step moves a batch from one room, locks that room briefly, and is complete when it
+ * returns. After a stop or a crash, the caller can resume or restart, and can reverse the direction
+ * at any time. Calls block and throw {@link StoreUnavailableException} if the outcome of a step is
+ * unknown.
  */
 public interface RemoteMoves {
 
-  /** Before the first message. */
+  /** The position before the first message. */
   MessagePlace START = new MessagePlace(new RoomId(1), 0);
 
   enum Way {
-    /** Into the store. */
+    /** To the external store. */
     OUT,
-    /** Into the database. */
+    /** To the database. */
     BACK
   }
 
   /**
-   * Has new messages go that way too, whatever servers were told that know the store: from now on
-   * to the store if they may put them there, or none of them. Before the first step.
+   * Routes new messages in the same direction, regardless of the settings of the servers that use
+   * the store: either to the store, if they may write there, or only to the database. Call it
+   * before the first step.
    */
   void begin(Way way);
 
   /**
-   * Moves what comes next.
+   * Moves the next batch.
    *
-   * @param after where the step before ended
+   * @param after the position at which the previous step ended
    */
   Step move(Way way, MessagePlace after);
 
   /**
-   * @param messages how many were moved, or looked at
-   * @param next where to go on; null after the last message
+   * The result of a step.
+   *
+   * @param messages the number of messages moved or verified
+   * @param next the position to continue from; null after the last message
    */
   record Step(int messages, @Nullable MessagePlace next) {}
 
-  /** How many are still to be moved; when they are many, about as many. */
+  /** Returns the number of messages left to move. Large numbers are estimates. */
   long left(Way way);
 
   /**
-   * Looks whether messages are where they have to be.
+   * Verifies that a batch of messages is stored where it should be.
    *
-   * @param after where the look before ended, or anywhere for a sample
+   * @param after the position at which the previous batch ended, or any position for a sample
    */
   Look look(MessagePlace after);
 
   /**
-   * @param lost those that are in neither place
-   * @param outdated the room, when the look began one whose newest change that was moved is not in
-   *     the store: that has gone back in time, and messages may be as they were before
+   * The result of verifying a batch.
+   *
+   * @param lost the messages that are in neither store
+   * @param outdated the room, if this batch began a room whose newest migrated change is missing
+   *     from the external store. The store has then reverted to an older state, and its messages
+   *     may be stale
    */
   record Look(Step step, List<MessagePlace> lost, Optional<RoomId> outdated) {}
 
   /**
-   * Has what a look found lost count as deleted, for good, unless it is there by now. For one look
-   * after the other: the room is whole before this place.
+   * Permanently marks the lost messages of a verified batch as deleted, unless they have
+   * reappeared. Call it for the batches in order, so that the room has no gaps before this
+   * position.
    *
-   * @param first of those that the look found
-   * @param ids for what takes their places
-   * @return how many were given up
+   * @param first the first lost message of the batch
+   * @param ids generates the IDs of the placeholder messages
+   * @return the number of messages marked as deleted
    */
   int giveUp(MessagePlace first, LongSupplier ids, Instant now);
 
   /**
-   * Lets servers do without the store. Only once moving back from {@link #START} to the end has
-   * moved nothing.
+   * Allows servers to run without the external store. Call it only after a full pass back from
+   * {@link #START} has moved nothing.
    */
   void endUse();
 }

@@ -1,11 +1,11 @@
 package io.kodama.core.store;
 
-/** What an API key may do. */
+/** A permission of an API key. */
 public enum Right {
-  /** Whatever only reads. */
+  /** Read-only operations. */
   READ,
-  /** What people do, in their name. */
+  /** Acting on behalf of users. */
   WRITE,
-  /** What administrators do. */
+  /** Administrative operations. */
   MANAGE
 }

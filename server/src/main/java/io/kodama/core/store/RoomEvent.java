@@ -5,13 +5,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened in a room besides its messages.
+ * A membership change or rename in a room.
  *
- * @param number grows with each event of the room
- * @param afterSeq the room's newest message when it happened; 0 when there was none
- * @param userId who joined, left or named the room
- * @param byUserId who added or removed them; null when they did it themselves
- * @param name the room's from then on; null unless it was renamed
+ * @param number increases with each event of the room
+ * @param afterSeq the room's newest message at the time; 0 if there was none
+ * @param userId the user who joined, left or renamed the room
+ * @param byUserId the user who added or removed that user; null if that user acted alone
+ * @param name the room's new name; null unless it was renamed
  */
 public record RoomEvent(
     long number,
@@ -22,7 +22,7 @@ public record RoomEvent(
     @Nullable String name,
     Instant timestamp) {
 
-  /** How many are kept of each room, the newest. */
+  /** The number of most recent events that are retained per room. */
   public static final int KEPT = 500;
 
   public enum Kind {

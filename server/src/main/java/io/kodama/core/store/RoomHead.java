@@ -1,10 +1,10 @@
 package io.kodama.core.store;
 
 /**
- * Where a room stands.
+ * The latest position of a room.
  *
- * @param seq of its newest message; 0 when it has none
- * @param rev of the newest change of a message; 0 when there was none
+ * @param seq the sequence number of its newest message; 0 if it has none
+ * @param rev the revision of its newest message change; 0 if there was none
  */
 public record RoomHead(long seq, long rev) {
 

@@ -17,166 +17,181 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Rooms and who is in them. Each changing call is one transaction. */
+/** Rooms and their members. Each write is one transaction. */
 public interface RoomStore {
 
   /**
-   * Creates a group or a channel; the owner is a member too, whether listed or not. Unknown user
-   * ids are refused.
+   * Creates a group or a channel. The owner is always a member, whether listed or not. Unknown user
+   * IDs are rejected.
    */
   Created create(NewRoom room);
 
-  /** The direct room of a pair: the same one for ever, whoever asks first. */
+  /**
+   * Returns the direct room of two users, creating it if necessary. A pair always gets the same
+   * room.
+   */
   Created direct(RoomId idIfNew, UserId one, UserId other, Instant now);
 
   /**
-   * Creates many rooms at once, in one transaction; the first listed member of each is its owner
-   * unless one is named. Direct rooms have no owner, and exist once as with {@link #direct}. Rooms
-   * with unknown users are not made; the others are.
+   * Creates several rooms in one transaction. The first listed member owns a room unless an owner
+   * is given. Direct rooms have no owner and are unique per pair, as in {@link #direct}. Rooms with
+   * unknown users are skipped; the others are created.
    *
    * @return one result per room, in order
    */
   List<Created> createAll(List<NewRoom> rooms);
 
-  /** The direct room of a pair, when it stands. */
+  /** Returns the direct room of two users, if it exists. */
   Optional<Room> findDirect(UserId one, UserId other);
 
   Optional<Room> find(RoomId room);
 
-  /** The caller's place in a room, or nothing when not a member or no such room. */
+  /**
+   * Returns a user's membership, or empty if the user is not a member or the room does not exist.
+   */
   Optional<Membership> membership(RoomId room, UserId user);
 
   /**
-   * A user's rooms, newest activity first, with what the caller of the room list sees: those with a
-   * text anywhere in their name, or in that of a direct room's other one, however it is written;
-   * all for an empty text.
+   * Lists a user's rooms for the room list, most recently active first. Matches rooms whose
+   * normalized name contains the text; a direct room matches by the other user's name. An empty
+   * text matches all rooms.
    *
-   * @throws UnknownCursorException when the cursor is none that an earlier page gave out
+   * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
   Slice<RoomSummary> roomsOf(UserId user, String text, @Nullable String cursor, int limit);
 
-  /** All of a user's rooms, in the same order. */
+  /** Lists all rooms of a user, most recently active first. */
   default Slice<RoomSummary> roomsOf(UserId user, @Nullable String cursor, int limit) {
     return roomsOf(user, "", cursor, limit);
   }
 
-  /** All rooms of each user, newest activity first: what a connection needs to start. */
+  /**
+   * Returns each user's positions in all rooms, most recently active first. A new connection starts
+   * from these.
+   */
   List<List<RoomPosition>> positionsOf(List<UserId> users);
 
-  /** All rooms of a user, newest activity first. */
+  /** Returns a user's positions in all rooms, most recently active first. */
   default List<RoomPosition> positionsOf(UserId user) {
     return positionsOf(List.of(user)).getFirst();
   }
 
-  /** The user's place in each of these rooms that exists and that the user is in. */
+  /**
+   * Returns the user's position in each of these rooms that exists and of which the user is a
+   * member.
+   */
   List<RoomPosition> positionsOf(UserId user, Collection<RoomId> rooms);
 
   /**
-   * Channels with a text anywhere in their name, however it is written. Those that begin with it
-   * come first, then those with a word that does; alphabetically otherwise, and archived ones last.
-   * For an empty text all that are not archived.
+   * Returns channels whose normalized name contains a text. Names that start with the text come
+   * first, then names with a word that starts with it. Ties are sorted alphabetically, and archived
+   * channels come last. An empty text matches all channels that are not archived.
    */
   List<Room> channels(String text, int limit);
 
   /**
-   * Who is in a room, by user id.
+   * Lists a room's members, ordered by user ID.
    *
-   * @throws UnknownCursorException when the cursor is none that an earlier page gave out
+   * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
   Slice<Member> members(RoomId room, @Nullable String cursor, int limit);
 
-  /** The members among these users. */
+  /** Returns the given users that are members of the room. */
   List<UserId> membersAmong(RoomId room, Collection<UserId> users);
 
   /**
-   * Who left a room at that time or later and is not in it again; the latest 10,000 at most, the
-   * latest first.
+   * Returns up to 10,000 departures at or after a time, latest first, excluding users who have
+   * rejoined.
    */
   List<Departure> departedSince(Instant time);
 
-  /** Gives a room a name; an event of the room when it had another. */
+  /** Renames a room and, if the name differs, records a room event. */
   void rename(RoomId room, String name, UserId by, Instant now);
 
   /**
-   * Deletes a room with its messages and members. Who was in it is returned, for telling them.
+   * Deletes a room with its messages and members. Returns the former members so that they can be
+   * notified.
    *
-   * @param by whose doing it is, for the audit log
+   * @param by the actor for the audit log
    */
   List<UserId> delete(RoomId room, Actor by, Instant now);
 
-  /** The rooms that are only there to be read. */
+  /** Returns the archived, read-only rooms. */
   Set<RoomId> archived();
 
-  /** Who publishes live events in these rooms, where somebody has chosen. */
+  /** Returns who may publish live events in each of these rooms that has an explicit setting. */
   Map<RoomId, EventsFrom> publishers(Collection<RoomId> rooms);
 
-  /** What rooms are to people who come for live events, each in its place; nothing of no room. */
+  /**
+   * Returns the live event permissions for each pair of room and user, in order. An entry is empty
+   * if the room does not exist.
+   */
   List<Optional<LiveTerms>> liveTerms(List<Visit> visits);
 
-  /** Who publishes in one room, also if nobody has chosen. */
+  /** Returns who may publish live events in a room, falling back to the default for its type. */
   default EventsFrom publishers(Room room) {
     return publishers(List.of(room.roomId()))
         .getOrDefault(room.roomId(), EventsFrom.usual(room.type()));
   }
 
-  /** Chooses who publishes live events in a room; returns whether that is a change. */
+  /** Sets who may publish live events in a room. Returns whether the setting changed. */
   boolean choosePublishers(RoomId room, EventsFrom from);
 
   /**
-   * Makes a user a member, or changes a role; not that of the owner, so that no room loses its
-   * owner to two calls at once. A former member keeps the read marker. Joining is an event of the
-   * room.
+   * Adds a member or changes a member's role. The owner's role is never changed, so concurrent
+   * calls cannot leave a room without an owner. A returning member keeps the read marker. Joining
+   * records a room event.
    *
-   * @param by whose doing it is
+   * @param by the acting user
    */
   Added putMember(RoomId room, UserId user, Role role, UserId by, Instant now);
 
-  /** The same, by the user's own doing. */
+  /** Adds a member or changes a role, with that user as the actor. */
   default Added putMember(RoomId room, UserId user, Role role, Instant now) {
     return putMember(room, user, role, user, now);
   }
 
   /**
-   * Takes a user out of a room and remembers when. An owner who leaves hands the room to its
-   * longest-standing admin, else member; a group or channel left empty remains, without owner,
-   * until deleted by an administrator. Leaving is an event of the room.
+   * Removes a member and records the time and a room event. If the owner leaves, the
+   * longest-standing admin, or otherwise member, becomes the owner. An empty group or channel
+   * remains without an owner until an administrator deletes it.
    *
-   * @param by whose doing it is
+   * @param by the acting user
    */
   Removed removeMember(RoomId room, UserId user, UserId by, Instant now);
 
-  /** The same, by the user's own doing. */
+  /** Removes a member, with that user as the actor. */
   default Removed removeMember(RoomId room, UserId user, Instant now) {
     return removeMember(room, user, user, now);
   }
 
   /**
-   * What happened in a room after its messages from one to another, both included; 0 stands before
-   * the first. The newest first; of each room {@link RoomEvent#KEPT} are kept.
+   * Returns the room events that follow the messages in an inclusive range, newest first. Position
+   * 0 precedes the first message. Each room retains {@link RoomEvent#KEPT} events.
    */
   List<RoomEvent> events(RoomId room, long fromSeq, long toSeq, int limit);
 
   /**
-   * Moves read markers forward, never back, never past the room's newest message; returns those
+   * Advances read markers, never backward or past the room's newest message. Returns the markers
    * that moved.
    */
   List<MovedMark> advanceReads(Collection<ReadMark> marks);
 
   /**
-   * Moves a read marker back to just before a message. Others go on seeing how far the user had
-   * read.
+   * Moves a read marker back to just before a message. Other members still see the previous read
+   * position.
    *
-   * @return false when that message was not read, or there is no such member
+   * @return false if the message was unread or the user is not a member
    */
   boolean markUnread(ReadMark mark);
 
-  /** How many rooms have a message, and how many messages there are in all. */
+  /** Returns the total number of messages and the number of rooms that have any. */
   Totals totals();
 
   /**
-   * A room to be made.
+   * A room to create.
    *
-   * @param members who is in it besides the owner; the order does not matter
+   * @param members the members other than the owner, in any order
    */
   record NewRoom(
       RoomId roomId,
@@ -186,7 +201,7 @@ public interface RoomStore {
       List<UserId> members,
       Instant now) {}
 
-  /** Whether a room was made or stood already. */
+  /** The result of creating a room. */
   sealed interface Created {
     record New(Room room, List<UserId> members) implements Created {}
 
@@ -195,22 +210,24 @@ public interface RoomStore {
     record UnknownUsers(List<UserId> users) implements Created {}
   }
 
-  /** What {@link #putMember} did. */
+  /** The result of {@link #putMember}. */
   enum Added {
     ADDED,
     ROLE_CHANGED,
     UNCHANGED,
-    /** The user owns the room, and still does. */
+    /** The user is the owner and remains so. */
     OWNS_IT,
-    /** No such user, or the room was deleted meanwhile. */
+    /** The user does not exist, or the room was deleted concurrently. */
     UNKNOWN_USER
   }
 
-  /** What {@link #removeMember} did. */
+  /** The result of {@link #removeMember}. */
   sealed interface Removed {
 
     /**
-     * @param newOwner who owns the room from now on, when the user did and somebody is left
+     * The user was removed.
+     *
+     * @param newOwner the new owner, if the user was the owner and members remain
      */
     record Left(Optional<UserId> newOwner) implements Removed {}
 
@@ -218,21 +235,23 @@ public interface RoomStore {
   }
 
   /**
-   * @param readSeq how far the member has read, and not marked unread since
-   * @param unread how many messages the member has not read
+   * A user's membership in a room.
+   *
+   * @param readSeq the member's read position, including any later mark as unread
+   * @param unread the number of unread messages
    */
   record Membership(Room room, UserId userId, Role role, long readSeq, long unread) {
 
-    /** Where the room stands. */
+    /** Returns the room's latest position. */
     public RoomHead head() {
       return new RoomHead(room.lastSeq(), room.lastRev());
     }
   }
 
   /**
-   * A member as others see them.
+   * A member as other members see it.
    *
-   * @param readSeq how far the member has read; to mark something unread does not change it
+   * @param readSeq the member's read position; marking a message as unread does not change it
    */
   record Member(
       UserId userId,
@@ -257,29 +276,31 @@ public interface RoomStore {
     }
   }
 
-  /** Somebody in a room, member or not. */
+  /** A room and a user who may or may not be a member. */
   record Visit(RoomId roomId, UserId userId) {}
 
   /**
-   * @param role of the visitor; null for who is no member
+   * The data that determines a user's access to a room's live events.
+   *
+   * @param role null if the user is not a member
    */
   record LiveTerms(RoomType type, boolean archived, EventsFrom from, @Nullable Role role) {}
 
   record ReadMark(RoomId roomId, UserId userId, long seq) {}
 
   /**
-   * A read marker that moved forward.
+   * A read marker that advanced.
    *
-   * @param isNews whether the other members did not know yet that the user has read so far
+   * @param isNews whether the position is new to the other members
    */
   record MovedMark(RoomId roomId, UserId userId, long seq, boolean isNews) {}
 
   record Totals(long messages, long activeRooms) {}
 
   /**
-   * Somebody left a room.
+   * A user's departure from a room.
    *
-   * @param at when, by the clock of the server that was asked to
+   * @param at the time, by the clock of the server that handled the request
    */
   record Departure(RoomId roomId, UserId userId, Instant at) {}
 }

@@ -1,15 +1,15 @@
 package io.kodama.core.store;
 
-/** Which of a room's messages somebody wants to see. */
+/** Selects which of a room's messages to read. */
 public sealed interface Selection {
 
-  /** Those that the room shows: all but the answers that only their thread shows. */
+  /** The room's main timeline: all messages except replies that appear only in their thread. */
   record InRoom() implements Selection {}
 
   /**
-   * The answers in a thread.
+   * The replies in a thread.
    *
-   * @param seq of the message that begins it, or of an answer in it
+   * @param seq the thread's root message or any reply in it
    */
   record InThread(long seq) implements Selection {}
 }

@@ -5,13 +5,14 @@ import java.time.Instant;
 import java.util.Set;
 
 /**
- * The current status of an account. It overrides what the user's tokens claim.
+ * The current status of an account. It overrides the claims in the user's tokens.
  *
  * @param deactivated if true, all requests are rejected
- * @param rights those of a bot; all for a person
- * @param since when it last changed, by the database's clock; of two, the later one applies
- * @param epoch how often all of the user's credentials were revoked
- * @param keptCredential the session or token that the last such revocation spared; 0 for none
+ * @param rights a bot's permissions; all permissions for a human user
+ * @param since when it last changed, by the database's clock; of two statuses, the later one
+ *     applies
+ * @param epoch the number of times that all of the user's credentials were revoked
+ * @param keptCredential the session or token that the last such revocation exempted; 0 for none
  */
 public record Standing(
     UserId userId,

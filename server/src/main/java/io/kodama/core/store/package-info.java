@@ -1,8 +1,7 @@
 /**
- * Port: what is kept forever. Messages with their order, rooms and members, users, tokens, cursors.
- * Every call blocks and runs on a virtual thread; none may be made from an event loop. Calls throw
- * {@link io.kodama.store.StoreUnavailableException} when the database cannot be reached or does not
- * answer in time. Adapter: {@code .postgres}.
+ * Durable storage of messages and their order, rooms, members, users, tokens and cursors. All calls
+ * block and run on virtual threads; never call them from an event loop. They throw {@link
+ * io.kodama.store.StoreUnavailableException} if the database is unreachable or times out.
  */
 @NullMarked
 package io.kodama.core.store;

@@ -12,7 +12,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Map.Entry;
 
-/** Ids that applications have for the users and rooms that they made. Any thread; blocks. */
+/**
+ * Maps the IDs that applications assign to their users and rooms to Kodama IDs. Thread-safe; calls
+ * block.
+ */
 public final class ExternalIdStore {
 
   private static final Sql CLAIM = Sql.of("external_ids", "claim_external_ids");
@@ -24,7 +27,7 @@ public final class ExternalIdStore {
     this.database = database;
   }
 
-  /** Our ids of those that are known. */
+  /** Returns the Kodama IDs of the known external IDs. */
   public Map<String, Long> find(Kind kind, Collection<String> externalIds) {
     return externalIds.isEmpty()
         ? Map.of()
@@ -44,10 +47,10 @@ public final class ExternalIdStore {
   }
 
   /**
-   * Ties ids together, where neither has another partner.
+   * Links each pair of IDs, unless one of them is already linked.
    *
-   * @param ids ours, by the application's
-   * @return what holds now; those are absent whose id of ours belongs to another one
+   * @param ids Kodama IDs by external ID
+   * @return the resulting mappings, without those whose Kodama ID belongs to another external ID
    */
   public Map<String, Long> claim(Kind kind, Map<String, Long> ids) {
     if (ids.isEmpty()) {
@@ -75,7 +78,7 @@ public final class ExternalIdStore {
     return kind.name().toLowerCase(Locale.ROOT);
   }
 
-  /** What has such an id. */
+  /** The kind of entity that an external ID refers to. */
   public enum Kind {
     USER,
     ROOM

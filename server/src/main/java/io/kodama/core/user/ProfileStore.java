@@ -26,7 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What people tell of themselves. Each changing call is one transaction. */
+/** User profiles and avatars. Each write is one transaction. */
 public final class ProfileStore {
 
   private static final Sql PROFILES = Sql.of("profiles", "profiles_of_users");
@@ -90,7 +90,7 @@ public final class ProfileStore {
             ZoneId.of(row.getString(6)));
   }
 
-  /** Users as others see them; nothing of those who do not exist. */
+  /** Returns users with their public profiles. Omits users that do not exist. */
   public List<Person> people(Collection<UserId> users) {
     return database.transact(
         "read how users look",
@@ -102,7 +102,7 @@ public final class ProfileStore {
         });
   }
 
-  /** Changes what is not null; nothing for a user who does not exist. */
+  /** Updates the non-null fields. Returns empty if the user does not exist. */
   public Optional<Person> change(UserId user, Change change) {
     return database.transact(
         "change profile of user " + user,
@@ -141,7 +141,7 @@ public final class ProfileStore {
         before.deactivated());
   }
 
-  /** Gives a user a picture in the place of the one before; null takes it away. */
+  /** Replaces a user's avatar, or removes it if the argument is null. */
   public Optional<Person> setPicture(UserId user, @Nullable Picture picture) {
     return database.transact(
         "change picture of user " + user,
@@ -218,7 +218,7 @@ public final class ProfileStore {
     }
   }
 
-  /** The bytes of a picture that somebody has now. */
+  /** Returns the bytes of an avatar that is currently in use. */
   public Optional<byte[]> picture(String pictureId, boolean large) {
     return database.autocommit(
         "read a picture",
@@ -232,8 +232,8 @@ public final class ProfileStore {
   }
 
   /**
-   * Whose name or profile changed within the last time, the oldest first; 10,000 at most. By the
-   * database's clock.
+   * Returns up to 10,000 users whose name or profile changed within the given duration, oldest
+   * change first. Uses the database's clock.
    */
   public List<Shown> shownLately(Duration time) {
     return database.autocommit(
@@ -252,13 +252,15 @@ public final class ProfileStore {
     return profiles(List.of(user)).getOrDefault(user, Profile.EMPTY);
   }
 
-  /** Somebody as others see them. */
+  /** A user and the user's public profile. */
   public record Person(User user, Profile profile) {}
 
   /**
-   * @param reading an empty text for none
-   * @param status one without emoji and text for none
-   * @param workingHours without days for none
+   * The fields to update.
+   *
+   * @param reading an empty string removes it
+   * @param status a status without emoji and text removes it
+   * @param workingHours a value without days removes them
    */
   public record Change(
       @Nullable String displayName,
@@ -266,9 +268,9 @@ public final class ProfileStore {
       @Nullable Status status,
       @Nullable WorkingHours workingHours) {}
 
-  /** A JPEG in two sizes, under an id that is of these bytes alone. */
+  /** A JPEG avatar in two sizes. The ID is unique to these bytes. */
   public record Picture(String id, ByteBuffer small, ByteBuffer large) {}
 
-  /** Somebody looks different to others since then. */
+  /** The time at which a user's name or profile changed. */
   public record Shown(UserId userId, Instant at) {}
 }

@@ -21,7 +21,7 @@ public sealed interface Provisioning {
    */
   record Done(List<User> users, int created) implements Provisioning {}
 
-  /** Nothing was stored, because this username belongs to an account that may not be returned. */
+  /** Nothing was stored, because this username belongs to an account that must not be returned. */
   record Conflict(String username, Reason reason) implements Provisioning {}
 
   enum Reason {

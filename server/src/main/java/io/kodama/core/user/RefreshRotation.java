@@ -15,12 +15,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One exchange of a refresh token, within a transaction that holds the family's lock.
+ * Rotates a refresh token, in a transaction that holds the family's lock.
  *
- * <p>The tokens of a family follow one another in steps. All that were used at one time are one
- * step: a token and, when its exchange was repeated, the others that came of it. So a token can be
- * exchanged again only while its step is the last one that was used, which ends as soon as any of
- * its successors is.
+ * <p>The tokens of a family form generations. All tokens that are marked as used at the same time
+ * are one generation: a token and its siblings from a repeated exchange. A token can be exchanged
+ * again only while its generation is the last one used, which ends as soon as any successor is
+ * used.
  */
 final class RefreshRotation {
 
@@ -62,7 +62,10 @@ final class RefreshRotation {
     return new Rotation.Rotated(family, token.userId(), token.deviceId());
   }
 
-  /** Whether somebody may still be waiting for what came of the exchange at that time. */
+  /**
+   * Returns whether this is a retry by a client that may not have received the result of the
+   * exchange at that time.
+   */
   private static boolean isRepeat(
       Connection connection, long family, Instant usedAt, Exchange exchange) throws SQLException {
     Instant now = exchange.now();

@@ -22,10 +22,10 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What administrators chose for the whole server. */
+/** The server-wide settings that administrators can change. */
 public final class SettingsStore {
 
-  // The server's own settings on PostgreSQL, in a table of one row.
+  // Stores the server-wide settings in a single-row PostgreSQL table.
 
   private static final Sql READ = Sql.of("team_settings", "read_settings");
   private static final Sql LOCK = Sql.of("team_settings", "lock_settings");
@@ -43,7 +43,7 @@ public final class SettingsStore {
     return database.autocommit("read the server's settings", connection -> read(connection, READ));
   }
 
-  /** Chooses what is not empty, and leaves the rest as it is. */
+  /** Updates the settings that are present and keeps the others. */
   public void change(TeamChoices choices, Actor by, Instant now) {
     database.transact(
         "change the server's settings",

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Refresh tokens and API keys. Only hashes are kept; a token itself is never stored. */
+/** Refresh tokens and API keys. Only their hashes are stored. */
 public final class TokenStore {
 
   private static final Sql INSERT_FAMILY = Sql.of("sign_ins", "insert_family");
@@ -47,8 +47,8 @@ public final class TokenStore {
   }
 
   /**
-   * Starts a family of refresh tokens: one sign-in on one device. False for a user who is
-   * deactivated, a bot or unknown, and if the user's credentials were revoked meanwhile.
+   * Starts a refresh token family, which is one session on one device. Returns false if the user is
+   * deactivated, a bot or unknown, or if the user's credentials were revoked concurrently.
    */
   public boolean startFamily(NewSignIn signIn, Instant now) {
     return database.transact(
@@ -72,23 +72,23 @@ public final class TokenStore {
   }
 
   /**
-   * Exchanges a token for its successor. Since the answer may be lost on the way, the exchange can
-   * be repeated for a moment, for another successor, until one of them is used. A token used again
-   * at any other time revokes the whole family.
+   * Exchanges a refresh token for its successor. Because the response may be lost, the exchange can
+   * be repeated during a grace period, each time for a new successor, until one of them is used.
+   * Any other reuse revokes the whole family.
    */
   public Rotation rotate(Exchange exchange) {
     return database.transact(
         "rotate token", connection -> RefreshRotation.rotate(connection, exchange));
   }
 
-  /** Revokes the family of a token; false when no such token. */
+  /** Revokes the family of a token. Returns false if the token is unknown. */
   public boolean revokeFamily(TokenHash hash, Instant now) {
     return database.autocommit(
         "revoke token family",
         connection -> revoke(connection, REVOKE_BY_TOKEN, now, "hash", hash.value()));
   }
 
-  /** A user's sign-ins that last, the one used last first; at most 200. */
+  /** Returns up to 200 active sessions of a user, most recently used first. */
   public List<SignIn> signIns(UserId user, Instant now) {
     return database.autocommit(
         "list sign-ins",
@@ -109,7 +109,7 @@ public final class TokenStore {
         });
   }
 
-  /** Revokes one of a user's sign-ins; false when the user has none like it that lasts. */
+  /** Revokes a session. Returns false if the user has no such active session. */
   public boolean revokeSignIn(UserId user, long signInId, Instant now) {
     return database.autocommit(
         "revoke sign-in",
@@ -123,12 +123,12 @@ public final class TokenStore {
         });
   }
 
-  /** The user's current {@link Standing#epoch}; 0 for a user who does not exist. */
+  /** Returns the user's current {@link Standing#epoch}, or 0 if the user does not exist. */
   public long epochOf(UserId user) {
     return database.autocommit("read a credential epoch", connection -> epochOf(connection, user));
   }
 
-  /** Returns 0 for no user. */
+  /** Returns the user's epoch, or 0 if the user is null or does not exist. */
   public static long epochOf(Connection connection, @Nullable UserId user) throws SQLException {
     if (user == null) {
       return 0;
@@ -139,12 +139,12 @@ public final class TokenStore {
     }
   }
 
-  /** Whether a user ever signed in from a network, as far back as sign-ins are kept. */
+  /** Returns whether any retained session of the user was created from this network. */
   public boolean hasSignedInFrom(String username, String network) {
     return hasSignedIn("look for a network", SIGNED_IN_FROM, username, network);
   }
 
-  /** Whether a user ever signed in on a device, as far back as sign-ins are kept. */
+  /** Returns whether any retained session of the user was created on this device. */
   public boolean hasSignedInOn(String username, DeviceId device) {
     return hasSignedIn("look for a device", SIGNED_IN_ON, username, device.value());
   }
@@ -161,7 +161,10 @@ public final class TokenStore {
         });
   }
 
-  /** The sessions, bot tokens and recorded access tokens that were revoked at or after a time. */
+  /**
+   * Returns the sessions, bot tokens and recorded access tokens that were revoked at or after a
+   * time.
+   */
   public List<RevokedSignIn> revokedSince(Instant time) {
     return database.autocommit(
         "list revoked sign-ins",
@@ -175,9 +178,9 @@ public final class TokenStore {
   }
 
   /**
-   * Notes that something was used that is good once; false when it was before.
+   * Consumes a single-use ticket. Returns false if it was already used.
    *
-   * @param until when it expires by itself, and this can be forgotten
+   * @param until when the ticket expires and its record can be deleted
    */
   public boolean spend(TokenHash ticket, Instant until) {
     return database.autocommit(
@@ -191,7 +194,7 @@ public final class TokenStore {
         });
   }
 
-  /** Keeps a new key. Only a command does so, and the audit log says it. */
+  /** Stores a new API key and audits that. Only the command line creates keys. */
   public void addApiKey(String name, TokenHash hash, Set<Right> rights, Instant now) {
     database.transact(
         "add API key",
@@ -208,7 +211,7 @@ public final class TokenStore {
         });
   }
 
-  /** The live key with this hash. */
+  /** Returns the active API key with this hash. */
   public Optional<ApiKey> apiKey(TokenHash hash) {
     return database.autocommit(
         "find API key",
@@ -243,7 +246,7 @@ public final class TokenStore {
         });
   }
 
-  /** Revokes by name; false when there is none alive. */
+  /** Revokes an API key by name. Returns false if no active key has that name. */
   public boolean revokeApiKey(String name, Instant now) {
     return database.transact(
         "revoke API key",
@@ -267,10 +270,10 @@ public final class TokenStore {
   }
 
   /**
-   * A sign-in with its first refresh token.
+   * A new session with its first refresh token.
    *
-   * @param client what the client says it is, for the user to know it again
-   * @param network the address it came from, as limits count it
+   * @param client the client's self-description, shown so that the user can recognize the session
+   * @param network the client's address, grouped in the same way as for rate limits
    * @param epoch the user's {@link Standing#epoch} when the password was checked
    */
   public record NewSignIn(
@@ -284,10 +287,10 @@ public final class TokenStore {
       long epoch) {}
 
   /**
-   * A refresh token and what is wanted for it.
+   * A request to rotate a refresh token.
    *
    * @param next the successor
-   * @param grace how long after a token was exchanged its exchange can be repeated
+   * @param grace how long after an exchange the exchange can be repeated
    */
   public record Exchange(
       TokenHash hash, TokenHash next, Instant nextExpiresAt, Instant now, Duration grace) {}
@@ -305,14 +308,14 @@ public final class TokenStore {
   public record ApiKey(
       long id, String name, Set<Right> rights, Instant createdAt, Optional<Instant> revokedAt) {}
 
-  /** What came of {@link #rotate}. */
+  /** The result of {@link #rotate}. */
   public sealed interface Rotation {
     record Rotated(long signInId, UserId userId, DeviceId deviceId) implements Rotation {}
 
-    /** Unknown, expired, or of a sign-in that has ended. */
+    /** The token is unknown or expired, or its session has ended. */
     record Unknown() implements Rotation {}
 
-    /** Used before, and not just now: the family is revoked by this. */
+    /** The token was reused outside the grace period, so its family is now revoked. */
     record Reused(UserId userId) implements Rotation {}
   }
 }

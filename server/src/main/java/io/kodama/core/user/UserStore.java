@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Users and their passwords (hashed by the caller). User names are unique without regard to case.
+ * Users and their password hashes, which the caller computes. Usernames are unique, ignoring case.
  */
 public final class UserStore {
 
@@ -75,12 +75,14 @@ public final class UserStore {
     }
   }
 
-  /** Creates those that do not exist, in one transaction; returns all, in the order given. */
+  /**
+   * Creates the users that do not exist, in one transaction. Returns all users in the given order.
+   */
   public List<User> createAll(List<NewUser> users) {
     if (users.isEmpty()) {
       return List.of();
     }
-    // In the order of names: two calls that make the same users cannot deadlock.
+    // Insert in name order, so that two calls that create the same users cannot deadlock.
     Map<String, NewUser> byKey = new TreeMap<>();
     users.forEach(user -> byKey.putIfAbsent(SqlValues.key(user.username()), user));
     Map<String, User> created =
@@ -156,9 +158,9 @@ public final class UserStore {
   }
 
   /**
-   * By a text anywhere in user name or display name, however it is written. Those that begin with
-   * it come first, then those with a word that does; alphabetically otherwise. An empty text finds
-   * people only, any other also the accounts of programs.
+   * Returns users whose normalized username or display name contains a text. Names that start with
+   * the text come first, then names with a word that starts with it. Ties are sorted
+   * alphabetically. An empty text excludes bots.
    */
   public List<User> search(String text, int limit) {
     String part = SearchKey.part(text);
@@ -215,8 +217,8 @@ public final class UserStore {
   }
 
   /**
-   * Whose standing changed at or after a time, by the database's clock, and what it is now. Who is
-   * deactivated has no good token, whatever it says.
+   * Returns the current status of the accounts whose status changed at or after a time, by the
+   * database's clock. All tokens of a deactivated user are invalid, regardless of their claims.
    */
   public List<Standing> standingsSince(Instant time) {
     return database.autocommit(
@@ -229,7 +231,10 @@ public final class UserStore {
         });
   }
 
-  /** The current status of those of these users who exist. A removed user is deactivated. */
+  /**
+   * Returns the current status of those of these users who exist. A deleted user counts as
+   * deactivated.
+   */
   public List<Standing> standings(Collection<UserId> ids) {
     return database.autocommit(
         "find the status of users", connection -> standings(connection, ids));
@@ -265,7 +270,7 @@ public final class UserStore {
     }
   }
 
-  /** Replaces a hash by another of the same password, unless it has been replaced meanwhile. */
+  /** Replaces a hash with another hash of the same password, unless it was changed concurrently. */
   public void replaceHash(UserId id, String oldHash, String newHash) {
     database.autocommit(
         "replace a password's hash",
@@ -280,8 +285,8 @@ public final class UserStore {
   }
 
   /**
-   * Takes from a user the password, the rights of an administrator and every sign-in: all or
-   * nothing. What the user wrote stays. A new password switches the account on again.
+   * Atomically removes a user's password, administrator role and sessions. The user's messages
+   * remain. Setting a new password enables the account again.
    */
   public void switchOff(UserId id, Instant now) {
     database.transact(
@@ -296,7 +301,7 @@ public final class UserStore {
         });
   }
 
-  /** Those of the named that are switched off. */
+  /** Returns the users with these usernames whose accounts are disabled. */
   public List<User> switchedOff(Collection<String> usernames) {
     return database.autocommit(
         "find users switched off",
@@ -310,7 +315,7 @@ public final class UserStore {
 
   private record Named(UserId id, String key, String username, boolean before) {}
 
-  /** Names administrators by user name; unknown names are ignored and returned. */
+  /** Makes users administrators by username. Unknown usernames are ignored and returned. */
   public NewAdmins makeAdmins(Collection<String> usernames, Actor by, Instant now) {
     if (usernames.isEmpty()) {
       return new NewAdmins(List.of(), List.of());
@@ -349,15 +354,17 @@ public final class UserStore {
   }
 
   /**
-   * What came of {@link #makeAdmins}.
+   * The result of {@link #makeAdmins}.
    *
-   * @param named user names of those who were none before
-   * @param unknown names that nobody has
+   * @param named the usernames of the users who were not administrators before
+   * @param unknown the usernames that do not exist
    */
   public record NewAdmins(List<String> named, List<String> unknown) {}
 
   /**
-   * @param username empty for somebody who was removed, of whom nothing but the id is left
+   * A user.
+   *
+   * @param username empty for a deleted user, of whom only the ID remains
    */
   public record User(
       UserId userId, String username, String displayName, boolean admin, Instant createdAt) {
@@ -379,6 +386,8 @@ public final class UserStore {
       Instant now) {}
 
   /**
+   * A user and the user's password hash.
+   *
    * @param epoch the {@link Standing#epoch} that belongs to this password hash
    */
   public record Credentials(User user, @Nullable String passwordHash, long epoch) {}
@@ -387,7 +396,7 @@ public final class UserStore {
     return readUser(row, 0);
   }
 
-  /** A user whose five columns begin after so many others. */
+  /** Reads a user whose five columns start after an offset. */
   public static User readUser(ResultSet row, int offset) throws SQLException {
     return new User(
         new UserId(row.getLong(offset + 1)),

@@ -19,21 +19,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a partition's batch of drafts into messages, together with what other partitions have at
- * that moment if it can, else alone. Thread-safe, blocking.
+ * Stores a partition's batch of drafts as messages, in a group commit with other partitions if
+ * possible and otherwise alone. Thread-safe; calls block.
  *
- * <p>Alone, a batch that the store refuses is split until the one bad draft is found; the others
- * keep their order. A store that is away is asked again, for as long as it takes.
+ * <p>If the store rejects a batch that is committed alone, the batch is split until the bad draft
+ * is isolated. The other drafts keep their order. An unavailable store is retried indefinitely.
  */
 final class BatchWriter {
 
   private static final Logger LOG = LoggerFactory.getLogger(BatchWriter.class);
 
   /**
-   * What became of a batch.
+   * The result of a batch.
    *
-   * @param refused what could not be stored, with the reason
-   * @param told completes when the gateways are told, exceptionally when that was lost
+   * @param refused the drafts that could not be stored, with the reason
+   * @param told completes when the delivery hint is published, or exceptionally if it was lost
    */
   record Outcome(List<Refused> refused, CompletableFuture<Void> told) {}
 
@@ -47,12 +47,11 @@ final class BatchWriter {
   }
 
   /**
-   * Stores everything that can be stored, in order, and has the gateways told, for which it does
-   * not wait.
+   * Stores all storable drafts in order and publishes the delivery hint without waiting for it.
    *
-   * @param stopping whether to give up waiting for a store that is away
-   * @throws StoreUnavailableException when told to stop while the store is away; what was not
-   *     stored must not be settled
+   * @param stopping whether to stop retrying an unavailable store
+   * @throws StoreUnavailableException if stopped while the store is unavailable; unstored drafts
+   *     must not be settled
    */
   Outcome write(List<Draft> drafts, BooleanSupplier stopping) throws InterruptedException {
     List<Done> parts = new ArrayList<>(1);

@@ -24,12 +24,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * One transaction and what follows from it: the drafts of some partitions are stored, the gateways
- * are told with one hint each, and every partition gets its own answer. Thread-safe, blocking.
+ * Runs one transaction and its follow-up: stores the drafts of one or more partitions, publishes
+ * one delivery hint to each gateway and returns a result per partition. Thread-safe; calls block.
  */
 final class Commit {
 
-  /** A repeated draft stands wherever it was repeated; hints go out in the order of each room. */
+  /** A duplicate can be anywhere in a batch, but hints must be in each room's order. */
   private static final Comparator<Message> IN_ORDER =
       Comparator.comparing(Message::roomId).thenComparingLong(Message::seq);
 
@@ -46,26 +46,29 @@ final class Commit {
   }
 
   /**
-   * What became of the drafts of one partition.
+   * The result for the drafts of one partition.
    *
-   * @param refused what was not stored, with the reason
-   * @param told completes when the hint is handed over, exceptionally when it is lost
+   * @param refused the drafts that were not stored, with the reason
+   * @param told completes when the delivery hint is published, or exceptionally if it is lost
    */
   record Done(List<Refused> refused, CompletionStage<Void> told) {
 
-    /** The store refuses that draft. */
+    /** Returns the result for a draft that the store rejected. */
     static Done refused(Refused refused) {
       return new Done(List.of(refused), CompletableFuture.completedFuture(null));
     }
   }
 
-  /** The drafts of one partition; waits for rooms that others hold. */
+  /** Commits the drafts of one partition, waiting for locked rooms. */
   Done alone(List<Draft> drafts) {
     long began = System.nanoTime();
     return finish(List.of(drafts), store.append(drafts), began).getFirst();
   }
 
-  /** Those of several, in one transaction that waits for nobody; one answer for each. */
+  /**
+   * Commits the drafts of several partitions in one transaction that does not wait for locked
+   * rooms. Returns one result per partition.
+   */
   List<Done> together(List<List<Draft>> parts) {
     long began = System.nanoTime();
     List<Draft> all = parts.stream().flatMap(List::stream).toList();
@@ -95,7 +98,7 @@ final class Commit {
               message.roomId(),
               message.seq());
         }
-        // told again: the worker that committed it may have died before it could
+        // publish again: the worker that committed it may have crashed before publishing
         case AppendOutcome.Duplicate(Message message) -> messages.add(message);
         case AppendOutcome.NotMember _ -> {}
       }
@@ -117,7 +120,9 @@ final class Commit {
   }
 
   /**
-   * @param revs what answers changed; nobody waits for that to be told
+   * Publishes the delivery hint.
+   *
+   * @param revs the room revisions that replies caused; their signals are not awaited
    */
   private CompletionStage<Void> tell(
       List<Message> messages, Map<RoomId, Long> revs, Instant committedAt) {

@@ -10,12 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Commits the batches of several partitions in one transaction, which costs little more than one of
- * them alone.
+ * Commits the batches of several partitions in one transaction, which costs little more than
+ * committing one of them.
  *
- * <p>The shared transaction is tried once, and does not wait for a room that is locked elsewhere.
- * If it fails for any reason, each partition commits its own batch by itself, so that a bad message
- * or a locked room delays only the partition it is in.
+ * <p>The shared transaction is tried once and does not wait for a room that is locked elsewhere. If
+ * it fails for any reason, each partition commits its batch separately, so that a bad message or a
+ * locked room delays only its own partition.
  */
 public final class GroupCommit {
 
@@ -25,7 +25,10 @@ public final class GroupCommit {
   private final Combiner<List<Draft>, Optional<Done>> combiner;
 
   /**
-   * @param maxDrafts most drafts in one transaction; a larger batch has one of its own
+   * Creates a group commit.
+   *
+   * @param maxDrafts the maximum number of drafts per transaction; a larger batch gets its own
+   *     transaction
    */
   GroupCommit(Commit commit, int maxDrafts) {
     this.commit = commit;
@@ -33,10 +36,11 @@ public final class GroupCommit {
   }
 
   /**
-   * Commits a batch together with others. Blocks until it is decided.
+   * Commits a batch together with others. Blocks until the outcome is known.
    *
-   * @return empty when it has to be committed alone; nothing of it was stored
-   * @throws InterruptedException while it waits for its turn; others may still commit it
+   * @return empty if the batch must be committed alone; none of it was stored
+   * @throws InterruptedException if interrupted while waiting; another thread may still commit the
+   *     batch
    */
   Optional<Done> commit(List<Draft> drafts) throws InterruptedException {
     return combiner.ask(drafts);
@@ -46,7 +50,7 @@ public final class GroupCommit {
     return combiner.isBusy();
   }
 
-  /** How many batches wait for the next transaction. */
+  /** Returns the number of batches waiting for the next transaction. */
   int waiting() {
     return combiner.waiting();
   }

@@ -17,23 +17,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads one partition until it is stopped: take, store, tell, settle. The next batch is taken while
- * the gateways are still being told of the last; what is committed is settled when they know.
- * Whatever goes wrong costs this partition a pause and a new reader; it never ends the loop, and it
- * never settles what was not committed.
+ * Consumes one partition until it is stopped: reads a batch, stores it, publishes its delivery hint
+ * and settles it. The next batch is read while the previous hint is still being published, and a
+ * committed batch is settled once its hint is out. Any failure causes a pause and a new reader for
+ * this partition. A failure never ends the loop, and an uncommitted batch is never settled.
  */
 public final class PartitionLoop {
 
   private static final Logger LOG = LoggerFactory.getLogger(PartitionLoop.class);
   private static final Duration TAKE_WAIT = Duration.ofMillis(500);
 
-  /** How soon a batch is settled that nothing follows. */
+  /** How soon a batch is settled if no other batch follows. */
   private static final Duration SETTLE_WAIT = Duration.ofMillis(20);
 
-  /** A hint that is lost is found missing by the gateways; it must not hold up the partition. */
+  /** The gateways detect a lost hint, so it must not block the partition. */
   private static final Duration TELL_TIMEOUT = Duration.ofSeconds(2);
 
-  /** Whether an interrupt now would cut into a batch. */
+  /** Tracks whether an interrupt would abort a batch. */
   private enum Phase {
     IDLE,
     WRITING,
@@ -66,7 +66,7 @@ public final class PartitionLoop {
     return loop;
   }
 
-  /** Lets the batch in hand finish, then gives back the rest. Does not wait. */
+  /** Lets the current batch finish and then releases the remaining drafts. Does not block. */
   void stop() {
     stopping = true;
     if (phase.compareAndSet(Phase.IDLE, Phase.STOPPED)) {
@@ -75,8 +75,8 @@ public final class PartitionLoop {
   }
 
   /**
-   * Waits for the end until the deadline ({@link System#nanoTime}); past it the loop is
-   * interrupted, and what it holds goes back unsettled.
+   * Waits for the loop to end until a deadline ({@link System#nanoTime}). After that, the loop is
+   * interrupted and its drafts are released unsettled.
    */
   void await(long deadlineNanos) {
     try {
@@ -125,7 +125,7 @@ public final class PartitionLoop {
       }
     } finally {
       phase.compareAndSet(Phase.WRITING, Phase.IDLE);
-      Thread.interrupted(); // an interrupt that came too late must not disturb the giving back
+      Thread.interrupted(); // clear a late interrupt, which must not disturb releasing the drafts
       settleTold(committed);
     }
   }
@@ -136,7 +136,7 @@ public final class PartitionLoop {
     }
   }
 
-  /** A batch whose outcome is committed, while the gateways are being told. */
+  /** A committed batch whose delivery hint is being published. */
   private static final class Committed {
 
     private final IngestBatch batch;

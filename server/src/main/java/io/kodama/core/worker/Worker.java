@@ -27,23 +27,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads this worker's share of the partitions. The share follows the roster; when the roster cannot
- * be read, the last share stays, and before it ever was, all partitions are this worker's: the log
- * gives each to one reader only.
+ * Consumes this worker's assigned partitions. The assignment follows the roster of live workers. If
+ * the roster cannot be read, the last assignment stays. Until it has been read once, the worker
+ * takes all partitions, which is safe because the log gives each partition to only one reader.
  */
 public final class Worker implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
   /**
-   * How many transactions a worker has at once: while the database works on one, the next is put
-   * together. Each is shared by the partitions whose turn it is.
+   * The number of concurrent transactions per worker: the next one is assembled while the database
+   * runs the current one. Each is shared by the partitions that are ready.
    */
   private static final int TRANSACTIONS = 2;
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-  /** What it takes to open a reader, with some room. */
+  /** The time needed to open a reader, with a margin. */
   private static final Duration TO_OPEN = Duration.ofMillis(250);
 
   private final BackgroundJob job = new BackgroundJob("balancer");
@@ -55,7 +55,7 @@ public final class Worker implements AutoCloseable {
   private final List<BatchWriter> writers;
   private final Map<Integer, PartitionLoop> loops = new ConcurrentHashMap<>();
 
-  /** Partitions that are another's by now, and since when; of the balancer's thread. */
+  /** The partitions that have been reassigned, and since when. Confined to the balancer thread. */
   private final Map<Integer, Long> leaving = new HashMap<>();
 
   private final ScheduledExecutorService balancer =
@@ -101,7 +101,9 @@ public final class Worker implements AutoCloseable {
     metrics.partitions(loops, Map::size);
   }
 
-  /** Called once; {@code roster} becomes this worker's to close. */
+  /**
+   * Starts the worker. Call it once. The worker takes ownership of {@code roster} and closes it.
+   */
   public void start() {
     roster.join();
     balancer.scheduleWithFixedDelay(
@@ -109,8 +111,8 @@ public final class Worker implements AutoCloseable {
   }
 
   /**
-   * Leaves the roster, reads on until others stand by for its partitions, finishes the batches in
-   * hand and gives back the rest. Blocks, within a bound; idempotent.
+   * Leaves the roster, keeps consuming until other workers are ready for its partitions, finishes
+   * the current batches and releases the rest. Blocks for a bounded time. Idempotent.
    */
   @Override
   public void close() {
@@ -128,8 +130,8 @@ public final class Worker implements AutoCloseable {
   }
 
   /**
-   * The others hear of it with their next heartbeat and divide the partitions within another; then
-   * each partition has a reader that waits, and goes over to it at once.
+   * The other workers notice the departure at their next heartbeat and reassign the partitions
+   * within another. Each partition then has a waiting reader that takes over immediately.
    */
   private void awaitOthers() {
     try {
@@ -143,7 +145,7 @@ public final class Worker implements AutoCloseable {
     return config.heartbeat().multipliedBy(2).plus(TO_OPEN);
   }
 
-  /** After this no loop is started any more. */
+  /** Stops the balancer. No consumer is started afterwards. */
   private void stopBalancing() {
     balancer.shutdownNow();
     try {
@@ -181,8 +183,8 @@ public final class Worker implements AutoCloseable {
   }
 
   /**
-   * Of the partitions that are not in the share any more, those that their new reader has had the
-   * time to stand by for: one that has just started would otherwise keep them waiting.
+   * Returns the reassigned partitions whose new reader has had time to get ready. Releasing them
+   * earlier would stall them until a newly started worker is ready.
    */
   private Set<Integer> handedOver(Set<Integer> share) {
     long now = nanoTime.getAsLong();

@@ -1,11 +1,11 @@
 /**
- * Step 3 of a message's path: takes drafts from the ingest log, commits them with their order,
- * tells the gateways, and only then settles them with the log. Stateless: whatever it had not
- * settled, another worker does again, and the store sees to it that nothing is stored twice.
+ * Step 3 of a message's path: reads drafts from the ingest log, commits them in order, notifies the
+ * gateways and only then settles them in the log. Workers are stateless: another worker repeats any
+ * unsettled work, and the store drops the duplicates.
  *
- * <p>One platform thread per partition runs {@link io.kodama.worker.PartitionLoop}, straight-line
- * code from top to bottom; {@link io.kodama.worker.GroupCommit} puts what several have ready into
- * one transaction. {@link io.kodama.worker.Worker} decides which partitions.
+ * <p>One platform thread per partition runs {@link io.kodama.worker.PartitionLoop} as sequential,
+ * blocking code. {@link io.kodama.worker.GroupCommit} combines the ready batches of several
+ * partitions into one transaction, and {@link io.kodama.worker.Worker} assigns the partitions.
  */
 @NullMarked
 package io.kodama.core.worker;

@@ -102,8 +102,8 @@ public final class AdminFeature implements Feature {
   }
 
   /**
-   * Whoever is named and has not registered yet stays what everybody is until the next start: a
-   * name alone must not be worth anything to a stranger who takes it.
+   * Promotes the users in {@code auth.admins}. A listed user who has not registered yet is not
+   * promoted until the next start, so that claiming the username grants nothing.
    */
   private void nameAdmins(AuthConfig auth) {
     if (auth.admins().isEmpty()) {

@@ -35,7 +35,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Rooms in bulk, for the backend of an application. All of a call are made, or none. */
+/** Creates rooms in bulk for an application backend. A request creates all of its rooms or none. */
 public final class AdminRoomRoutes implements Routes {
 
   private static final int MAX_ROOMS = 1_000;
@@ -80,9 +80,9 @@ public final class AdminRoomRoutes implements Routes {
       @Nullable String externalId) {}
 
   /**
-   * A room that is wanted, and what it would be.
+   * A validated room that is yet to be created.
    *
-   * @param externalId null where the application has no id for it
+   * @param externalId null if the application supplied none
    */
   private record Plan(@Nullable String externalId, NewRoom room) {}
 
@@ -118,8 +118,8 @@ public final class AdminRoomRoutes implements Routes {
   }
 
   /**
-   * Each id of the application is first tied to the id that its room will have, so that a call
-   * which is cut off there, or comes twice at the same time, makes that very room.
+   * Creates the rooms. Each external id is first bound to the id that its room will have, so that
+   * an interrupted or concurrent duplicate request creates the same room.
    */
   private List<CreatedRoom> make(List<Plan> plans, Map<String, Long> known) {
     Map<String, Long> claimed =
@@ -150,7 +150,7 @@ public final class AdminRoomRoutes implements Routes {
     return new NewRoom(id, room.type(), room.name(), room.owner(), room.members(), room.now());
   }
 
-  /** As its owner would do it. */
+  /** Renames an existing room to the requested name, on behalf of its owner. */
   private void takeOverName(Room room, NewRoom asked) {
     if (asked.name() != null && asked.owner() != null && !asked.name().equals(room.name())) {
       care.rename(room.roomId(), asked.name(), asked.owner());
@@ -180,7 +180,7 @@ public final class AdminRoomRoutes implements Routes {
     }
   }
 
-  /** The same call may come twice at the same time, and the other one be first. */
+  /** Stores the rooms, skipping any that a concurrent duplicate request created first. */
   private Map<RoomId, RoomId> storeOnce(Collection<NewRoom> missing) {
     try {
       return store(List.copyOf(missing));
@@ -195,7 +195,8 @@ public final class AdminRoomRoutes implements Routes {
   }
 
   /**
-   * The ids that they have, by those that they were to have: a pair has one direct room for ever.
+   * Stores the rooms and returns their actual ids by planned id. The two can differ because a pair
+   * of users only ever has one direct room.
    */
   private Map<RoomId, RoomId> store(List<NewRoom> news) {
     if (news.isEmpty()) {

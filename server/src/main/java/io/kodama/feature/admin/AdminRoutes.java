@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Issues access tokens in bulk and appoints administrators. */
 public final class AdminRoutes implements Routes {
 
-  /** Most users or tokens in one call. */
+  /** Maximum number of users or tokens per request. */
   static final int MAX_USERS = 10_000;
 
   private static final Duration LONGEST_TTL = Duration.ofDays(30);
@@ -57,7 +57,7 @@ public final class AdminRoutes implements Routes {
    */
   record Issued(UserId userId, String accessToken, long expiresIn) {
 
-    /** Without the token. */
+    /** Omits the token. */
     @Override
     public String toString() {
       return "Issued[" + userId + "]";

@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What administrators did, who came and who was refused. */
+/** Lists the audit log: administrative actions, sign-ins and rejected sign-ins. */
 public final class AuditRoutes implements Routes {
 
   private final AuditStore audit;
@@ -34,7 +34,7 @@ public final class AuditRoutes implements Routes {
   }
 
   /**
-   * @param userId null for nobody who was signed in
+   * @param userId null if the actor was not a signed-in user
    */
   record EntryView(
       Instant timestamp,

@@ -13,7 +13,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Ids that applications give to what they make, so that a repeated call makes nothing twice. */
+/**
+ * Maps application-supplied external ids to internal ids, which makes create requests idempotent.
+ */
 public final class ExternalIds {
 
   private static final int MAX_CHARS = 255;
@@ -24,18 +26,18 @@ public final class ExternalIds {
     this.store = store;
   }
 
-  /** Our ids of those that an application made before. */
+  /** Returns the internal ids of the external ids that are already mapped. */
   Map<String, Long> known(Kind kind, Stream<@Nullable String> wanted) {
-    return new HashMap<>( // which can be asked for no id
+    return new HashMap<>( // a HashMap permits lookups with a null key
         store.find(kind, wanted.filter(Objects::nonNull).map(ExternalIds::checked).toList()));
   }
 
   /**
-   * Ties what was just made, or is about to be, to its ids outside.
+   * Binds new or planned entities to their external ids.
    *
-   * @param outside null where there is none
-   * @param ours the id here
-   * @return what holds now, by the id outside
+   * @param outside returns the external id, or null if there is none
+   * @param ours returns the internal id
+   * @return the internal ids now in effect, by external id
    */
   <T> Map<String, Long> claim(
       Kind kind,

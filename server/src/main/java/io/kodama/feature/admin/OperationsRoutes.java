@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What an administrator watches: every process, and the last quarter of an hour. */
+/** Reports the status of every process and the metrics of the last 15 minutes to administrators. */
 public final class OperationsRoutes implements Routes {
 
   private final Samples samples;

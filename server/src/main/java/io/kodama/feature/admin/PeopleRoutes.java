@@ -36,7 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** People as administrators see and change them. */
+/** Lets administrators list, update and delete users and reset their passwords. */
 public final class PeopleRoutes implements Routes {
 
   private static final Duration PRESENCE_WAIT = Duration.ofSeconds(2);
@@ -107,7 +107,7 @@ public final class PeopleRoutes implements Routes {
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
 
   /**
-   * @param sentTo an address to which another one went
+   * @param sentTo the address to which a separate reset link was emailed
    */
   record ResetView(
       String code,
@@ -169,7 +169,10 @@ public final class PeopleRoutes implements Routes {
         .orElseThrow(() -> Problem.notFound("user"));
   }
 
-  /** Has a link of its own sent too, where the person has an address; answers to which. */
+  /**
+   * Queues an email with a separate reset link. Returns the recipient's address, or null if no
+   * email was queued.
+   */
   private @Nullable String send(UserId user, Call call) {
     String language = Fields.language(call.text("language"));
     LetterStore open = letters.orElse(null);
@@ -195,7 +198,10 @@ public final class PeopleRoutes implements Routes {
     return some.stream().map(person -> view(person, seen.get(person.user().userId()))).toList();
   }
 
-  /** Presence forgets after a while; the sign-ins know roughly, and for longer. */
+  /**
+   * Presence data expires, so the last-seen time falls back to the coarser but longer-lived last
+   * use of a session.
+   */
   private static PersonView view(Person person, @Nullable Instant seen) {
     Instant used = person.lastUsedAt();
     return new PersonView(

@@ -16,7 +16,7 @@ import io.kodama.platform.config.TeamChoices;
 import io.kodama.platform.config.TeamConfig;
 import java.util.List;
 
-/** What holds for everybody on the server, for its administrators to see and to change. */
+/** Lets administrators read and change the server-wide settings. */
 public final class SettingsRoutes implements Routes {
 
   private final TeamRules rules;
@@ -35,7 +35,7 @@ public final class SettingsRoutes implements Routes {
   }
 
   /**
-   * @param fixed the fields that files or environment set
+   * @param fixed the fields that are set by configuration files or the environment
    */
   record Settings(
       String name,

@@ -17,7 +17,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 
-/** The server in numbers. */
+/** Reports server statistics. */
 public final class StatsRoutes implements Routes {
 
   private static final Duration WAIT = Duration.ofSeconds(2);

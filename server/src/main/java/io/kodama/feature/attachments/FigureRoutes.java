@@ -13,7 +13,7 @@ import io.kodama.feature.attachments.FileFigureStore.Figures;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How much room files take: all of them, for administrators, and one's own. */
+/** Reports storage usage: the user's own, or the total for administrators. */
 public final class FigureRoutes implements Routes {
 
   private final FileFigureStore figures;
@@ -32,7 +32,7 @@ public final class FigureRoutes implements Routes {
   }
 
   /**
-   * @param quota how many bytes there may be; null: any number
+   * @param quota the limit in bytes, or null if unlimited
    */
   record Stored(
       long filesCount,

@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Files on their way to people, by a link or by a token, whole or in part. What a browser would run
- * is never shown in place, whatever its sender called it.
+ * Serves file downloads, authorized by a signed link or a token, with support for range requests.
+ * Content that a browser would execute is never served inline, whatever its file name.
  */
 public final class FileDownloads implements Routes {
 
@@ -40,12 +40,12 @@ public final class FileDownloads implements Routes {
 
   private static final Pattern RANGE = Pattern.compile("bytes=(\\d{0,18})-(\\d{0,18})");
 
-  /** Nothing in a file may run, load anything or be framed elsewhere. */
+  /** Prevents a file from running scripts, loading resources or being framed by another site. */
   private static final String POLICY =
       "default-src 'none'; img-src 'self'; media-src 'self'; style-src 'unsafe-inline';"
           + " frame-ancestors 'self'";
 
-  /** Shorter than the rest of what it leads to. */
+  /** Caches a redirect for less than the remaining lifetime of its target URL. */
   private static final String REDIRECTED = "private, max-age=1800";
 
   private static final String PREVIEW_TYPE = "image/jpeg";
@@ -89,8 +89,8 @@ public final class FileDownloads implements Routes {
   }
 
   /**
-   * Leads who came by a link to where the file lies, if browsers reach that. Programs that send a
-   * token would take it along.
+   * Redirects a signed-link request to the blob store, if browsers can reach it. Requests with a
+   * token are not redirected, because the client would forward the token.
    */
   private static Optional<Answer> elsewhere(Call call, Source source, String type, Found found) {
     if (call.query().get("key") == null || !(source instanceof Source.Remote remote)) {
@@ -162,7 +162,10 @@ public final class FileDownloads implements Routes {
         : answer;
   }
 
-  /** One range; several at once are answered with the whole, as RFC 9110 allows. */
+  /**
+   * Parses a single byte range. A request for multiple ranges gets the whole file, as RFC 9110
+   * allows.
+   */
   private static @Nullable Matcher range(@Nullable String header) {
     if (header == null) {
       return null;
@@ -171,7 +174,7 @@ public final class FileDownloads implements Routes {
     return range.matches() && range.end(2) - range.start(1) > 1 ? range : null;
   }
 
-  /** Browsers take text without a word on its characters for Latin. */
+  /** Adds a charset to plain text, which browsers would otherwise decode as Latin-1. */
   private static String told(String type) {
     return type.equals("text/plain") ? type + ";charset=utf-8" : type;
   }

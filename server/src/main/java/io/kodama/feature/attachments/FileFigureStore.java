@@ -13,12 +13,12 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much room files take, and who may have more of it. What is under a legal hold counts; smaller
- * pictures that the server makes do not. Any thread; blocks.
+ * Tracks file storage usage and enforces quotas. Files under a legal hold count; generated
+ * thumbnails do not. Thread-safe; calls block.
  */
 public final class FileFigureStore {
 
-  // How much room files take, on PostgreSQL, where triggers note each that comes or goes.
+  // Tracks storage usage in PostgreSQL, where triggers record every added or deleted file.
 
   private static final Sql FIGURES = Sql.of("file_figures", "figures");
   private static final Sql ADD_UP = Sql.of("file_figures", "add_up");
@@ -57,8 +57,8 @@ public final class FileFigureStore {
   }
 
   /**
-   * Holds room for a file on its way, instead of what was held for it before. It ends when the file
-   * is added to a {@link FileStore}, with {@link #release}, and by itself after its time.
+   * Reserves storage for an upload, replacing its previous reservation. The reservation ends when
+   * the file is added to a {@link FileStore}, on {@link #release}, or when it expires.
    */
   public Held hold(FileId file, UserId sender, Wanted wanted, Quota quota) {
     return database.autocommit(
@@ -79,7 +79,7 @@ public final class FileFigureStore {
         });
   }
 
-  /** Of two quotas that it does not fit in, the one with less left counts. */
+  /** If both quotas are exceeded, reports the one with less space remaining. */
   private static Held held(ResultSet row, Quota quota) throws SQLException {
     long got = row.getLong(1);
     if (got >= 0) {
@@ -96,7 +96,7 @@ public final class FileFigureStore {
     return bytes == null ? Long.MAX_VALUE : Math.max(0, bytes);
   }
 
-  /** The file does not come. */
+  /** Releases the reservation of an abandoned upload. */
   public void release(FileId file) {
     database.autocommit(
         "release the room of file " + file,
@@ -108,7 +108,10 @@ public final class FileFigureStore {
         });
   }
 
-  /** Adds up what came and went, so that asking stays cheap. To be called every few seconds. */
+  /**
+   * Folds recent usage changes into the totals, which keeps queries cheap. Call it every few
+   * seconds.
+   */
   public void addUp() {
     database.autocommit(
         "add up the room of files",
@@ -129,39 +132,41 @@ public final class FileFigureStore {
     }
   }
 
-  /** How many files there are, and how many bytes they have together. */
+  /** The number of files and their total size. */
   public record Figures(long files, long bytes) {}
 
   /**
-   * How many bytes may be kept; 0: any number.
+   * Storage quotas in bytes; 0 for unlimited.
    *
-   * @param server by everybody together
-   * @param person by each who sends
+   * @param server the quota for all users together
+   * @param person the quota for each uploader
    */
   public record Quota(long server, long person) {}
 
   /**
-   * How much room a file wants.
+   * A request to reserve storage for a file.
    *
-   * @param atLeast how many bytes it has, as far as they are known
-   * @param atMost how many would be good to have
-   * @param time for how long it is held, in case whoever asked dies
+   * @param atLeast the file's size as far as it is known
+   * @param atMost the preferred size of the reservation
+   * @param time how long the reservation lasts if the caller crashes
    */
   public record Wanted(long atLeast, long atMost, Duration time) {}
 
-  /** What came of {@link #hold}. */
+  /** The result of {@link #hold}. */
   public sealed interface Held {
 
     /**
-     * @param bytes what is held for the file now, as much as was asked for at most
+     * The storage is reserved.
+     *
+     * @param bytes the size of the file's reservation, at most the requested size
      */
     record Room(long bytes) implements Held {}
 
-    /** There is less than was asked for. What was held for the file before still is. */
+    /** Not enough storage is left. An earlier reservation for the file remains. */
     record Full(Whose whose, long quota, long left) implements Held {}
   }
 
-  /** Whose quota it is that something does not fit in. */
+  /** The quota that was exceeded. */
   public enum Whose {
     SERVER,
     PERSON

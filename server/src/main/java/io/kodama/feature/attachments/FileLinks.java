@@ -33,7 +33,7 @@ public final class FileLinks {
   private final InstantSource clock;
 
   /**
-   * @param key of {@link #newKey}, the same for all servers of an installation
+   * @param key from {@link #newKey}; the same on all servers of an installation
    */
   public FileLinks(String key, InstantSource clock) {
     this.key = new SecretKeySpec(Base64.getDecoder().decode(key), ALGORITHM);
@@ -46,7 +46,7 @@ public final class FileLinks {
     return Base64.getEncoder().encodeToString(key);
   }
 
-  /** When a link ends that is made now. */
+  /** Returns the expiry time of a link created now. */
   public Instant end() {
     long hours = clock.instant().getEpochSecond() / HOUR.toSeconds();
     return Instant.ofEpochSecond((hours + 2) * HOUR.toSeconds());
@@ -87,7 +87,7 @@ public final class FileLinks {
     return verify(file.toString(), signed);
   }
 
-  /** The same for any other subject. */
+  /** Verifies a link to any other subject. */
   public Optional<Credential> verify(String subject, String signed) {
     String[] parts = signed.split("\\.", 4);
     if (parts.length != 3) {

@@ -39,7 +39,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Files of rooms: sent before the message that has them, listed, and linked to. */
+/**
+ * Uploads, lists and deletes a room's files, and creates signed links to them. A file is uploaded
+ * before the message that attaches it.
+ */
 public final class FileRoutes implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileRoutes.class);
@@ -47,7 +50,7 @@ public final class FileRoutes implements Routes {
   private static final int PAGE = 50;
   private static final Duration RETRY = Duration.ofSeconds(30);
 
-  /** As RFC 9530 writes a SHA-256 of what is sent. */
+  /** The SHA-256 digest of the body, as defined by RFC 9530. */
   private static final String DIGEST_HEADER = "Content-Digest";
 
   private static final String DIGEST = "sha-256=:";
@@ -110,7 +113,7 @@ public final class FileRoutes implements Routes {
 
   private static @Nullable ByteBuffer digest(@Nullable String header) {
     if (header == null || !header.startsWith(DIGEST) || !header.endsWith(":")) {
-      return null; // of another kind, which nobody has to know
+      return null; // other algorithms may be ignored
     }
     try {
       return ByteBuffer.wrap(

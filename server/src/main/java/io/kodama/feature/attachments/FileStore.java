@@ -22,8 +22,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What files there are. One belongs to its room: members may see it once a message has it, until
- * then only who sent it. With its message it is gone. Their bytes lie in a vault.
+ * File metadata. A file belongs to its room. Only the uploader can see it until it is attached to a
+ * message; then all members can. It is deleted with its message. The content is in a blob store.
  */
 public final class FileStore {
 
@@ -45,7 +45,10 @@ public final class FileStore {
     this.database = database;
   }
 
-  /** The bytes of a file are about to be kept; they go again unless it is added within a day. */
+  /**
+   * Records that a file's content is about to be stored. The content is deleted unless the file is
+   * added within a day.
+   */
   public void expect(FileId file) {
     database.autocommit(
         "expect file " + file,
@@ -58,9 +61,9 @@ public final class FileStore {
   }
 
   /**
-   * From now on a message can name it: its bytes are there.
+   * Adds a file whose content is stored, so that a message can reference it.
    *
-   * @throws IllegalStateException when it was not expected, or too long ago
+   * @throws IllegalStateException if the file was not registered as pending, or too long ago
    */
   public void add(NewFile added) {
     Attachment file = added.file();
@@ -90,7 +93,7 @@ public final class FileStore {
     }
   }
 
-  /** Empty also when the reader may not see it. */
+  /** Returns a file, or empty if it does not exist or the reader may not see it. */
   public Optional<Found> find(FileId file, UserId reader) {
     return database.autocommit(
         "find file " + file,
@@ -107,7 +110,7 @@ public final class FileStore {
         });
   }
 
-  /** Those of the files that the reader may see. */
+  /** Returns the given files that the reader may see. */
   public List<Attachment> visible(Collection<FileId> files, UserId reader) {
     return database.autocommit(
         "find files",
@@ -120,7 +123,7 @@ public final class FileStore {
         });
   }
 
-  /** Removes a file that no message has. */
+  /** Deletes a file that is not attached to a message. */
   public Removal remove(FileId file, UserId user) {
     return database.autocommit(
         "remove file " + file,
@@ -142,10 +145,9 @@ public final class FileStore {
   }
 
   /**
-   * The files of a room's messages, those of the newest message first. Membership is the caller's
-   * to check.
+   * Lists the files of a room's messages, newest message first. The caller must check membership.
    *
-   * @throws UnknownCursorException when the cursor is none that an earlier page gave out
+   * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
   public Slice<Sent> ofRoom(RoomId room, @Nullable String cursor, int limit) {
     String[] last = cursor == null ? new String[0] : cursor.split("-", -1);
@@ -185,9 +187,9 @@ public final class FileStore {
   }
 
   /**
-   * Every file whose bytes are to be there, in the order of their ids.
+   * Lists all files whose content must be in the blob store, ordered by ID.
    *
-   * @param after the id of the last one of the page before; 0 for the first page
+   * @param after the last ID of the previous page; 0 for the first page
    */
   public List<Stored> all(long after, int limit) {
     return database.autocommit(
@@ -207,7 +209,7 @@ public final class FileStore {
         });
   }
 
-  /** How many {@link #all} has. */
+  /** Returns the number of files that {@link #all} lists. */
   public long count() {
     return database.autocommit(
         "count files",
@@ -218,7 +220,7 @@ public final class FileStore {
         });
   }
 
-  /** Forgets some files that were sent before a time and that no message took up. */
+  /** Deletes a batch of unattached files that were uploaded before a time. */
   public int dropWaiting(Instant before, int limit) {
     return database.autocommit(
         "drop files that no message took up",
@@ -231,7 +233,10 @@ public final class FileStore {
         });
   }
 
-  /** Files that nobody can reach any more for so long, and whose bytes are still there. */
+  /**
+   * Returns files that have been unreachable for the given duration and whose content is still
+   * stored.
+   */
   public List<FileId> removed(Duration since, int limit) {
     return database.autocommit(
         "look for removed files",
@@ -244,7 +249,7 @@ public final class FileStore {
         });
   }
 
-  /** The bytes of these are gone. */
+  /** Records that the content of these files has been deleted. */
   public void forgetRemoved(Collection<FileId> files) {
     database.autocommit(
         "forget removed files",
@@ -257,34 +262,34 @@ public final class FileStore {
   }
 
   /**
-   * A file that was kept and has no message yet.
+   * A stored file that is not attached to a message yet.
    *
-   * @param sha256 of the bytes that are kept
+   * @param sha256 the hash of the stored content
    */
   public record NewFile(
       Attachment file, RoomId room, UserId sender, ByteBuffer sha256, Instant createdAt) {}
 
-  /** A file as a download needs it. */
+  /** The metadata that a download needs. */
   public record Found(Attachment file, ByteBuffer sha256) {}
 
   /**
-   * A file whose bytes are to be there.
+   * A file whose content must be in the blob store.
    *
-   * @param sha256 null of one that was deleted and is held
+   * @param sha256 null for a deleted file under a legal hold
    */
   public record Stored(Attachment file, @Nullable ByteBuffer sha256) {}
 
-  /** A file in the list of its room. */
+  /** An entry in a room's file list. */
   public record Sent(Attachment file, long seq, UserId sender, Instant timestamp) {}
 
-  /** What became of a wish to remove a file. */
+  /** The result of a request to delete a file. */
   public enum Removal {
     DONE,
-    /** A message has it. */
+    /** The file is attached to a message. */
     TAKEN,
-    /** Somebody else sent it. */
+    /** Another user uploaded the file. */
     NOT_OWN,
-    /** Absent, or not visible to the user. */
+    /** The file does not exist or is not visible to the user. */
     NO_FILE
   }
 }

@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Where the files lie that people send: in a folder, in a store that speaks S3, or in both. */
+/** Opens the blob store for uploaded files: a local folder, an S3-compatible store, or both. */
 public final class FileVaults {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileVaults.class);
@@ -33,20 +33,20 @@ public final class FileVaults {
   private FileVaults() {}
 
   /**
-   * One place for files.
+   * A storage backend.
    *
-   * @param parts of files that are still arriving
+   * @param parts stores the parts of unfinished uploads
    */
   public record Place(FileVault files, UploadParts parts) {
 
-    /** New files go here, others are still found in the second. */
+    /** Returns a backend that writes here and falls back to {@code second} for reads. */
     private Place before(Place second) {
       return new Place(
           new TwoPlaces(files, second.files), new TwoPlacesForParts(parts, second.parts));
     }
   }
 
-  /** Empty where there is no place for files. */
+  /** Returns the configured backend, or empty if there is none. */
   public static Optional<Place> open(
       Config config, Metrics metrics, InstantSource clock, Lifecycle lifecycle)
       throws StartFailure {
@@ -65,7 +65,7 @@ public final class FileVaults {
     return Optional.of(settings.isFirst() ? there.before(here) : here.before(there));
   }
 
-  /** A server by itself has a folder for files that nobody named. */
+  /** An embedded server has a default file folder even if none was configured. */
   private static boolean isUnused(FolderVault folder, Config config) throws StartFailure {
     if (config.composition() == Composition.CLUSTER || !config.s3().orElseThrow().isFirst()) {
       return false;
@@ -113,7 +113,10 @@ public final class FileVaults {
         e);
   }
 
-  /** A store that does not answer is waited for while people chat. */
+  /**
+   * Prepares the bucket. If S3 is unreachable, the server starts anyway and retries in the
+   * background.
+   */
   private static void prepare(S3Vault store, S3Config settings, Lifecycle lifecycle)
       throws StartFailure {
     try {

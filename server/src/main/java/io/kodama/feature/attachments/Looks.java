@@ -20,7 +20,9 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out how files are shown, and makes smaller pictures of them. Any thread; blocks. */
+/**
+ * Extracts display metadata from files and generates their thumbnails. Thread-safe and blocking.
+ */
 final class Looks {
 
   private static final String DOCUMENT = "application/pdf";
@@ -34,10 +36,10 @@ final class Looks {
   }
 
   /**
-   * Gets ready for a file of which smaller pictures will be made.
+   * Warms up the thumbnail generator if the file will need it.
    *
-   * @param beginning its first bytes, in a buffer
-   * @param count how many of them there are
+   * @param beginning a buffer with the first bytes of the file
+   * @param count the number of bytes in the buffer
    */
   void expect(byte[] beginning, int count, String name) {
     byte[] first = Arrays.copyOf(beginning, Math.min(count, ContentType.BEGINNING));
@@ -48,16 +50,18 @@ final class Looks {
   }
 
   /**
-   * How a file is shown.
+   * The display metadata of a file.
    *
-   * @param shape null for what is not looked at
-   * @param durationMs null for what does not play
-   * @param previews how wide the smaller pictures are that the vault has of it
+   * @param shape null for a file without dimensions
+   * @param durationMs null for a file that is not audio or video
+   * @param previews the widths of the thumbnails in the blob store
    */
   record Look(@Nullable Shape shape, @Nullable Long durationMs, List<Integer> previews) {}
 
   /**
-   * @param type of {@link ContentType}
+   * Inspects a file and stores its thumbnails.
+   *
+   * @param type from {@link ContentType}
    */
   Look of(FileId id, Path draft, String type) throws IOException {
     if (ContentType.isFilm(type) || ContentType.isSound(type)) {
@@ -87,7 +91,7 @@ final class Looks {
     if (shape == null) {
       return new Look(null, null, List.of());
     }
-    // Not every browser shows what phones make: of that there is also one as large as itself.
+    // Not every browser displays HEIF, so such images also get a full-size rendition.
     List<Integer> widths =
         Previews.WIDTHS.stream()
             .filter(width -> width < shape.width() || fromPhone.isPresent())
@@ -100,7 +104,10 @@ final class Looks {
     return new Shape(size.width(), size.height());
   }
 
-  /** How large the file is as a picture; empty when there are none of it. */
+  /**
+   * Generates and stores thumbnails. Returns the file's dimensions, or empty if none could be
+   * generated.
+   */
   private Optional<PictureSize> make(FileId id, Path file, List<Integer> widths)
       throws IOException {
     SequencedMap<Integer, Path> drafts = new LinkedHashMap<>();

@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What a sender says about a file in {@code Upload-Metadata}, as tus has it: names and values,
- * separated by a blank, one pair after the other, separated by commas, the values in base64.
+ * The parsed tus {@code Upload-Metadata} header: comma-separated pairs of a name and a base64
+ * value, separated by a space.
  *
- * @param values by name, as they were sent
+ * @param values the decoded values by name
  */
 public record Metadata(Map<String, ByteBuffer> values) {
 
-  /** In characters of the header. */
+  /** Maximum header length in characters. */
   public static final int MAX_LENGTH = 4096;
 
   private static final Pattern NAME = Pattern.compile("[!-+\\--~]+");
@@ -26,7 +26,10 @@ public record Metadata(Map<String, ByteBuffer> values) {
     values = Map.copyOf(values);
   }
 
-  /** Empty when a header is not in that form, is too long, or has a file name that is no text. */
+  /**
+   * Parses the header. Returns empty if it is malformed or too long, or if the file name is not
+   * valid UTF-8.
+   */
   public static Optional<Metadata> of(String header) {
     Map<String, ByteBuffer> values = new HashMap<>();
     if (header.length() > MAX_LENGTH) {
@@ -54,7 +57,7 @@ public record Metadata(Map<String, ByteBuffer> values) {
     return isNamed && metadata.fileName().isEmpty() ? Optional.empty() : Optional.of(metadata);
   }
 
-  /** As its sender has it; some clients call it {@code name}. */
+  /** Returns the file name as sent. Some clients use the key {@code name}. */
   public Optional<String> fileName() {
     ByteBuffer name = values.getOrDefault("filename", values.get("name"));
     if (name == null) {

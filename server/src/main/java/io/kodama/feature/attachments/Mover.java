@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies files from one vault to another while people send and read them. What is there already is
- * left out, so that it can be done again and again. For one thread, which it blocks.
+ * Copies files from one blob store to another while the server is in use. Files already at the
+ * destination are skipped, so it can be run repeatedly. Blocking and not thread-safe.
  */
 public final class Mover {
 
@@ -43,14 +43,14 @@ public final class Mover {
   }
 
   /**
-   * How far it got.
+   * Counts of files.
    *
-   * @param seen files looked at
-   * @param copied of them now, and read again there to see whether they are the same
-   * @param removed from where they were
-   * @param waiting still where they were, and at the other place too
-   * @param lost at neither place
-   * @param damaged other bytes than their sender's; they stay where they are, and are not copied
+   * @param seen examined
+   * @param copied copied in this run and verified by reading them back
+   * @param removed deleted from the source
+   * @param waiting present in both stores
+   * @param lost present in neither store
+   * @param damaged with a checksum mismatch; these stay in the source and are not copied
    */
   public record Tally(long seen, long copied, long removed, long waiting, long lost, long damaged) {
 
@@ -76,11 +76,11 @@ public final class Mover {
   private record Moved(State state, boolean copied) {}
 
   /**
-   * Looks at every file once.
+   * Processes every file once.
    *
-   * @param removes whether a file goes from where it was, once the other place gives the same bytes
-   * @param progress told every hundred files
-   * @throws IOException when a place does not answer; what is copied stays
+   * @param removes whether to delete a file from the source once its copy is verified
+   * @param progress called every 100 files
+   * @throws IOException if a store is unavailable; completed copies are kept
    */
   public Tally move(boolean removes, Consumer<Tally> progress) throws IOException {
     Tally tally = new Tally(0, 0, 0, 0, 0, 0);
@@ -130,7 +130,7 @@ public final class Mover {
     return stored.sha256() == null || ByteBuffer.wrap(sum).equals(stored.sha256());
   }
 
-  /** The file comes last: where it is, all of it is. */
+  /** Copies the file after its thumbnails, so that its presence implies a complete copy. */
   private void copy(Stored stored, Source file, byte[] sum) throws IOException {
     FileId id = stored.file().fileId();
     copyPreviews(stored);
@@ -193,7 +193,10 @@ public final class Mover {
     }
   }
 
-  /** Those that were deleted while they were copied: their bytes may have been removed before. */
+  /**
+   * Deletes the copies of files that were deleted during the migration, whose cleanup may already
+   * have run.
+   */
   private void dropForgotten(long before, List<Stored> page) throws IOException {
     Set<FileId> known = new HashSet<>();
     store.all(before, AT_ONCE).forEach(file -> known.add(file.file().fileId()));

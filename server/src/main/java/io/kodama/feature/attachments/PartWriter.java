@@ -14,18 +14,18 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps what one request brings, in parts. The thread of that request.
+ * Stores the body of one upload request in parts. Used only by that request's thread.
  *
- * <p>A part ends when it is large, or when its first byte is some seconds old and the next bytes
- * are still on their way: so a server that dies, or a connection that hangs while another server
- * goes on, costs those seconds at most.
+ * <p>A part ends when it reaches its maximum size, or when its first byte is a few seconds old and
+ * the request is waiting for more. A server crash, or a stalled connection that is resumed on
+ * another server, therefore loses at most those seconds.
  */
 final class PartWriter implements AutoCloseable {
 
   private static final long PART_BYTES = 8L << 20;
   private static final Duration PART_AGE = Duration.ofSeconds(2);
 
-  /** What the writer of parts works with. */
+  /** The writer's dependencies. */
   record Place(
       FileVault vault,
       UploadParts parts,
@@ -51,7 +51,7 @@ final class PartWriter implements AutoCloseable {
     this.kept = upload.received();
   }
 
-  /** How much there is of the file, with what is not kept yet. */
+  /** Returns the number of bytes received, including those not yet stored. */
   long received() {
     return kept + size;
   }
@@ -60,13 +60,16 @@ final class PartWriter implements AutoCloseable {
     return size == 0;
   }
 
-  /** Whether a newer request has taken over; what it did not find kept it brings again. */
+  /**
+   * Returns whether a newer request has taken over. That request resends any bytes that were not
+   * stored.
+   */
   boolean isOvertaken() {
     return isOvertaken;
   }
 
   /**
-   * @param isWaiting whether the next bytes are still on their way
+   * @param isWaiting whether no further bytes are buffered yet
    */
   void write(byte[] bytes, int count, boolean isWaiting) throws IOException {
     if (out == null) {
@@ -82,7 +85,7 @@ final class PartWriter implements AutoCloseable {
     }
   }
 
-  /** Keeps what is left. */
+  /** Stores the current part. */
   void keep() throws IOException {
     if (out == null || draft == null || isOvertaken) {
       return;

@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.util.Iterator;
 import java.util.List;
 
-/** The parts of an upload as one file, opened one after the other. One thread. */
+/** Reads the parts of an upload as one stream, opening them in sequence. Not thread-safe. */
 final class PartsStream extends InputStream {
 
   private final UploadParts parts;

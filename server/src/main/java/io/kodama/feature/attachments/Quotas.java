@@ -16,14 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps files within what the server and each person may keep, also those that arrive at the same
- * moment. Any thread; blocks. Without a quota it costs nothing.
+ * Enforces the server-wide and per-user storage quotas, including for concurrent uploads.
+ * Thread-safe and blocking. Has no cost when no quota is set.
  */
 public final class Quotas {
 
   private static final Logger LOG = LoggerFactory.getLogger(Quotas.class);
 
-  /** What is held ahead for a file whose size nobody told. */
+  /** The amount reserved in advance for a file of unknown size. */
   private static final long AHEAD_BYTES = 4L << 20;
 
   private static final Duration HELD = Duration.ofMinutes(10);
@@ -34,7 +34,7 @@ public final class Quotas {
   private final InstantSource clock;
 
   /**
-   * @param rules what holds at the moment
+   * @param rules supplies the current server settings
    */
   public Quotas(FileFigureStore figures, Supplier<TeamConfig> rules, InstantSource clock) {
     this.figures = figures;
@@ -42,17 +42,17 @@ public final class Quotas {
     this.clock = clock;
   }
 
-  /** What a person may keep, and everybody together. */
+  /** Returns the server-wide and per-user quotas. */
   private static Quota of(TeamConfig rules) {
     return new Quota(rules.fileQuota(), rules.fileQuotaPerPerson());
   }
 
-  /** For a file that begins to arrive; to be closed when it has, or when it does not come. */
+  /** Starts a reservation for an incoming file. Close it when the upload completes or fails. */
   Allowance begin(FileId file, UserId sender) {
     return new Allowance(file, sender, of(rules.get()));
   }
 
-  /** The room that is held for one file on its way. One thread at a time. */
+  /** The space reserved for one incoming file. Not thread-safe. */
   final class Allowance implements AutoCloseable {
 
     private final FileId file;
@@ -67,12 +67,12 @@ public final class Quotas {
       this.quota = quota;
     }
 
-    /** Sees to it that there is room for a file of so many bytes; else what is in its way. */
+    /** Reserves space for a file of this size. Returns the exceeded quota on failure. */
     Optional<Held.Full> reserve(long bytes) {
       return hold(bytes, bytes);
     }
 
-    /** The same for a file that has so many bytes already, and may have more. */
+    /** Extends the reservation for a file that has reached this size and may grow further. */
     Optional<Held.Full> grow(long bytes) {
       return hold(bytes, bytes + AHEAD_BYTES);
     }

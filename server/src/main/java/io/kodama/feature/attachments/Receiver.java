@@ -30,13 +30,19 @@ import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Takes in one file after the other, each with the memory of a few pages. Any thread; blocks. */
+/**
+ * Receives and stores uploaded files, using a small fixed buffer for each. Thread-safe and
+ * blocking.
+ */
 public final class Receiver {
 
-  /** What stays free: the disk may be the one of the database, where messages come before files. */
+  /**
+   * Space that is kept free, because the database may share the disk and messages take priority
+   * over files.
+   */
   private static final long RESERVE_BYTES = 512L << 20;
 
-  /** What takes a while to arrive: long enough for others to get ready. */
+  /** A larger file takes long enough to arrive that the thumbnail generator can warm up. */
   private static final long LARGE = 256L << 10;
 
   private final FileVault vault;
@@ -47,12 +53,12 @@ public final class Receiver {
   private final InstantSource clock;
   private final Buffers buffers = new Buffers();
 
-  /** Who may work at a piece of a file: half the cores, so that messages never wait for files. */
+  /** Limits hashing and writing to half of the cores, so that uploads never delay messages. */
   private final Semaphore hands =
       new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
   /**
-   * @param ids new ids, unique in the system
+   * @param ids generates system-wide unique ids
    */
   public Receiver(
       FileVault vault,
@@ -70,12 +76,12 @@ public final class Receiver {
   }
 
   /**
-   * A file on its way.
+   * An incoming file.
    *
-   * @param name as its sender has it
-   * @param size how many bytes its sender says there are, or a few less; -1 when nobody said
-   * @param bytes to the end; whatever they throw ends the file
-   * @param sha256 what the sender says the bytes come to; null when nothing was said
+   * @param name the name given by the sender
+   * @param size the declared size, or slightly less; -1 if unknown
+   * @param bytes read to the end; an exception aborts the upload
+   * @param sha256 the declared digest, or null
    */
   public record Incoming(
       RoomId room,
@@ -85,40 +91,42 @@ public final class Receiver {
       InputStream bytes,
       @Nullable ByteBuffer sha256) {}
 
-  /** What became of a file. */
+  /** The result of an upload. */
   public sealed interface Outcome {
 
-    /** It can no longer be lost, and waits for its message. */
+    /** The file is stored durably and can be attached to a message. */
     record Kept(Attachment file) implements Outcome {}
 
-    /** It has more bytes than it may. */
+    /** The file exceeds the size limit. */
     record TooLarge() implements Outcome {}
 
-    /** Other bytes came than were sent. */
+    /** The received bytes do not match the declared digest. */
     record Damaged() implements Outcome {}
 
-    /** There is no room for it. */
+    /** The disk is full. */
     record DiskFull() implements Outcome {}
 
-    /** It is more than the server or its sender may keep. */
+    /** The file exceeds the quota of the server or of its sender. */
     record OverQuota(Held.Full quota) implements Outcome {}
   }
 
-  /** What is in the way of a file of so many bytes, before any of them come. */
+  /** Returns the quota that a file of this size would exceed, before any bytes are received. */
   Optional<Held.Full> inTheWay(UserId sender, long size) {
     try (Allowance allowance = quotas.begin(new FileId(ids.getAsLong()), sender)) {
       return allowance.reserve(size);
     }
   }
 
-  /** Whether files may still come. */
+  /** Returns whether there is enough disk space to accept files. */
   boolean hasRoom() {
     return vault.freeBytes() >= RESERVE_BYTES;
   }
 
   /**
-   * @param maxBytes how large it may be
-   * @throws IOException when it cannot be written
+   * Receives a file.
+   *
+   * @param maxBytes the size limit
+   * @throws IOException if the file cannot be written
    */
   public Outcome receive(Incoming incoming, long maxBytes) throws IOException {
     if (!hasRoom()) {
@@ -197,7 +205,7 @@ public final class Receiver {
     String name = FileName.of(incoming.name());
     String type = ContentType.of(beginning(draft), name);
     byte[] kept = Places.remove(draft, type) ? sum(draft) : received;
-    // Whatever happens on the way: somebody knows that there may be bytes to remove.
+    // Record the id first, so that the bytes are cleaned up if a later step fails.
     store.expect(id);
     Look look = looks.of(id, draft, type);
     Attachment file =

@@ -13,15 +13,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes the bytes of files that nobody can reach any more, and files that no message took up in
- * time. Several may run: what one removed is as good as removed to the others.
+ * Deletes the blobs of unreferenced files, and files that were not attached to a message in time.
+ * Several instances can run concurrently, because deletion is idempotent.
  */
 public final class Remover implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Remover.class);
   private static final Duration PERIOD = Duration.ofSeconds(5);
 
-  /** Longer than a message may take one up: that may wait for a worker after its ack. */
+  /**
+   * Longer than the window for attaching a file, because a message can wait for a worker after its
+   * ack.
+   */
   private static final Duration WAITING = Attachment.MAX_UNATTACHED_AGE.multipliedBy(2);
 
   private static final int AT_ONCE = 500;
@@ -33,7 +36,7 @@ public final class Remover implements AutoCloseable {
   private final PeriodicTask task = new PeriodicTask("file-remover", PERIOD, this::removeAll);
 
   /**
-   * @param ttl how long bytes stay that nobody can reach any more, for backups
+   * @param ttl how long unreferenced blobs are kept for backups
    */
   public Remover(FileVault vault, FileStore store, InstantSource clock, Duration ttl) {
     this.ttl = ttl;
@@ -46,7 +49,7 @@ public final class Remover implements AutoCloseable {
     task.startLater();
   }
 
-  /** Everything that there is to remove now. */
+  /** Deletes everything that is currently due. */
   public void removeAll() {
     while (store.dropWaiting(clock.instant().minus(WAITING), AT_ONCE) == AT_ONCE) {
       LOG.debug("more files wait for a message that never came");

@@ -8,7 +8,10 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Has the store add up how much room files take, and tells the metrics. Several may run. */
+/**
+ * Periodically aggregates storage usage and exposes it as metrics. Several instances can run
+ * concurrently.
+ */
 public final class Tally implements AutoCloseable {
 
   private static final Duration PERIOD = Duration.ofSeconds(5);
@@ -20,7 +23,7 @@ public final class Tally implements AutoCloseable {
   private volatile long quota;
 
   /**
-   * @param rules what holds at the moment
+   * @param rules supplies the current server settings
    */
   public Tally(FileFigureStore figures, Supplier<TeamConfig> rules) {
     this.figures = figures;

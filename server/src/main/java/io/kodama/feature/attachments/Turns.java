@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One request of this process at a time works on an upload. The next one asks it to let go, so that
- * a phone that changed networks need not wait until its dead connection is noticed. Any thread;
- * blocks.
+ * Allows one request at a time per upload in this process. A new request preempts the previous one,
+ * so that a phone that changed networks does not wait for its dead connection to time out.
+ * Thread-safe and blocking.
  */
 final class Turns {
 
@@ -25,13 +25,13 @@ final class Turns {
   private final Duration patience;
 
   /**
-   * @param patience how long a request waits for the one before it
+   * @param patience how long a request waits for the previous one to finish
    */
   Turns(Duration patience) {
     this.patience = patience;
   }
 
-  /** Closing it ends it. */
+  /** A held lock, released by closing it. */
   final class Turn implements AutoCloseable {
 
     private final UploadId upload;
@@ -59,8 +59,10 @@ final class Turns {
   }
 
   /**
-   * @param bytes what the request reads; closed from another thread, it reads no more
-   * @return empty when the one before does not end
+   * Acquires the lock, preempting its holder.
+   *
+   * @param bytes the request's body, which another thread closes to preempt it
+   * @return empty if the previous request does not finish in time
    */
   Optional<Turn> take(UploadId upload, Closeable bytes) {
     Turn mine = new Turn(upload, bytes);

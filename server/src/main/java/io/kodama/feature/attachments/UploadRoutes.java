@@ -34,8 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Files of rooms that may take several requests, as tus 1.0 has it (https://tus.io/protocols):
- * core, creation (with the first bytes too), expiration and termination.
+ * Resumable uploads with tus 1.0 (https://tus.io/protocols): the core protocol and the creation,
+ * creation-with-upload, expiration and termination extensions.
  */
 public final class UploadRoutes implements Routes {
 
@@ -48,10 +48,10 @@ public final class UploadRoutes implements Routes {
   private static final String BYTES = "application/offset+octet-stream";
   private static final Duration RETRY = Duration.ofSeconds(5);
 
-  /** What the file is called that an upload became. */
+  /** The header that carries the file id of a completed upload. */
   private static final String FILE = "Kodama-File-Id";
 
-  /** As HTTP writes a date. */
+  /** The HTTP date format. */
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
@@ -79,7 +79,10 @@ public final class UploadRoutes implements Routes {
         Endpoint.of("DELETE", ONE, WRITE, this::end));
   }
 
-  /** Says what every answer says, whatever it will be, and what this server can. Event loop. */
+  /**
+   * Adds the tus headers to every response, and the supported extensions to OPTIONS responses. Runs
+   * on the event loop.
+   */
   public static void introduce(RoutingContext routing) {
     HttpServerResponse response = routing.response();
     response.putHeader("Tus-Resumable", VERSION).putHeader("Tus-Version", VERSION);
@@ -93,7 +96,7 @@ public final class UploadRoutes implements Routes {
     return files.kept().orElseThrow(FileRoutes::noPlace).uploads();
   }
 
-  /** The room of a request that is tus, by one of its members. */
+  /** Returns the room after checking the caller's membership and the tus version. */
   private RoomId room(Call call) {
     RoomId room = call.roomInPath();
     access.member(room, call.userId());
@@ -175,7 +178,7 @@ public final class UploadRoutes implements Routes {
     return upload.metadata().isEmpty() ? answer : answer.with("Upload-Metadata", upload.metadata());
   }
 
-  /** What became of it. */
+  /** Returns the file of a completed upload. */
   private Answer file(Call call) {
     RoomId room = call.roomInPath();
     access.member(room, call.userId());
@@ -189,7 +192,9 @@ public final class UploadRoutes implements Routes {
         : answer(outcome);
   }
 
-  /** For clients whose proxies let no other method through. */
+  /**
+   * Handles {@code X-HTTP-Method-Override}, for clients behind proxies that block other methods.
+   */
   private Answer instead(Call call) {
     String method = Objects.requireNonNullElse(call.headers().get("X-HTTP-Method-Override"), "");
     return switch (method) {
@@ -197,7 +202,7 @@ public final class UploadRoutes implements Routes {
       case "HEAD" -> look(call);
       case "DELETE" -> end(call);
       default -> {
-        room(call); // who may not see it learns nothing else
+        room(call); // non-members get 404 instead of this error
         throw Problem.invalid("X-HTTP-Method-Override must be PATCH, HEAD or DELETE");
       }
     };

@@ -16,12 +16,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Files that arrive in parts, over several requests and perhaps several servers. The newest request
- * alone adds to an upload: with its turn those of all others end.
+ * Resumable uploads, which arrive in parts over several requests and possibly several servers. Only
+ * the newest request may append to an upload: it fences off all earlier ones.
  */
 public final class UploadStore {
 
-  /** As many as one person has at a time; with the next one the least used is forgotten. */
+  /** The maximum number of uploads per user. Another one evicts the least recently used. */
   public static final int MOST = 200;
 
   private static final Sql ADD = Sql.of("uploads", "add_upload");
@@ -62,7 +62,7 @@ public final class UploadStore {
         });
   }
 
-  /** Somebody's upload into a room that is not over; for anyone else there is none. */
+  /** Finds an unexpired upload to a room. It is visible only to its uploader. */
   public Optional<Upload> find(UploadId upload, RoomId room, UserId sender, Instant now) {
     return database.autocommit(
         "find upload " + upload,
@@ -90,7 +90,7 @@ public final class UploadStore {
         file == 0 ? null : new FileId(file));
   }
 
-  /** How many bytes lie there of somebody's uploads that are not complete. */
+  /** Returns the number of bytes that a user's incomplete uploads occupy. */
   public long unfinishedBytes(UserId sender, Instant now) {
     return database.autocommit(
         "add up the uploads of user " + sender,
@@ -103,7 +103,7 @@ public final class UploadStore {
         });
   }
 
-  /** Ends the turns of others; gives the number of this one, with which alone parts are added. */
+  /** Fences off earlier requests and returns the fencing token that is required to add parts. */
   public long takeTurn(UploadId upload) {
     return database.autocommit(
         "take the turn of upload " + upload,
@@ -116,11 +116,11 @@ public final class UploadStore {
   }
 
   /**
-   * Adds a part to the end of what has arrived.
+   * Appends a part.
    *
-   * @param from its first byte in the file
+   * @param from the offset of its first byte in the file
    * @param size in bytes
-   * @return false when somebody else has the turn, or the upload is over; then nothing is changed
+   * @return false, with nothing changed, if the fencing token is stale or the upload has expired
    */
   public boolean addPart(
       UploadId upload, long turn, long part, long from, long size, Instant expiresAt) {
@@ -139,7 +139,7 @@ public final class UploadStore {
         });
   }
 
-  /** The numbers of its parts, in the order of the file. */
+  /** Returns the numbers of an upload's parts, in file order. */
   public List<Long> parts(UploadId upload) {
     return database.autocommit(
         "read the parts of upload " + upload,
@@ -152,9 +152,9 @@ public final class UploadStore {
   }
 
   /**
-   * Says what became of it.
+   * Records the resulting file.
    *
-   * @return false when it is over, or became another file already
+   * @return false if the upload has expired or already produced another file
    */
   public boolean complete(UploadId upload, FileId file, Instant expiresAt) {
     return database.autocommit(
@@ -169,7 +169,7 @@ public final class UploadStore {
         });
   }
 
-  /** Those that are over, and whose parts are still to be removed. */
+  /** Returns expired uploads whose parts still need to be deleted. */
   public List<UploadId> expired(Instant now, int limit) {
     return database.autocommit(
         "look for uploads that are over",
@@ -182,7 +182,7 @@ public final class UploadStore {
         });
   }
 
-  /** Forgets one whose parts are removed. */
+  /** Deletes an upload whose parts have been deleted. */
   public void remove(UploadId upload) {
     database.autocommit(
         "remove upload " + upload,
@@ -195,13 +195,13 @@ public final class UploadStore {
   }
 
   /**
-   * A file on its way.
+   * An upload.
    *
-   * @param length how many bytes it has
-   * @param metadata what its sender says about it, as the sender wrote it
-   * @param received how many bytes have arrived, from its beginning
-   * @param expiresAt when it is forgotten, unless more arrives
-   * @param file what became of it; null until it is complete
+   * @param length the total size in bytes
+   * @param metadata the uploader's metadata, verbatim
+   * @param received the number of bytes received from the start of the file
+   * @param expiresAt when it expires unless more data arrives
+   * @param file the resulting file; null until the upload is complete
    */
   public record Upload(
       UploadId uploadId,

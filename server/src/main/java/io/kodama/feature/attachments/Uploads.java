@@ -27,13 +27,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes in files that arrive over several requests. What arrived is kept in parts; with the last
- * byte they go the way of any other file, through the {@link Receiver}. Each request may reach
- * another server: what they share is in the store and with the parts. Any thread; blocks.
+ * Handles resumable uploads. Received bytes are stored in parts. After the last byte, the parts go
+ * through the {@link Receiver} like any other file. Each request may reach a different server, so
+ * all shared state is in the store and the parts. Thread-safe and blocking.
  */
 public final class Uploads implements AutoCloseable {
 
-  /** For how long an upload is kept to which nothing is added. */
+  /** How long an inactive upload is kept. */
   public static final Duration LIFE = Duration.ofDays(1);
 
   private static final Logger LOG = LoggerFactory.getLogger(Uploads.class);
@@ -52,7 +52,7 @@ public final class Uploads implements AutoCloseable {
   private final PeriodicTask sweeping = new PeriodicTask("upload-sweeper", SWEEP, this::removeLeft);
 
   /**
-   * @param ids new ids, unique in the system
+   * @param ids generates system-wide unique ids
    */
   public Uploads(
       FileVault vault,
@@ -67,46 +67,48 @@ public final class Uploads implements AutoCloseable {
     this.receiver = receiver;
   }
 
-  /** Where an upload stands after a request. */
+  /** The state of an upload after a request. */
   public sealed interface Outcome {
 
-    /** More is to come. */
+    /** More bytes are expected. */
     record Begun(Upload upload) implements Outcome {}
 
-    /** It became this file. */
+    /** The upload is complete and produced this file. */
     record Complete(Upload upload, Attachment file) implements Outcome {}
 
-    /** Other bytes than these are next. */
+    /** The request's offset does not match the number of bytes received. */
     record OtherOffset(long received) implements Outcome {}
 
-    /** More came than was told. */
+    /** More bytes were sent than declared. */
     record TooLong() implements Outcome {}
 
-    /** A newer request goes on with it. */
+    /** A newer request has taken over the upload. */
     record Overtaken() implements Outcome {}
 
-    /** Another request does not let go of it, such as one that makes the file of its parts. */
+    /** Another request holds the upload, for example while it assembles the file. */
     record Busy() implements Outcome {}
 
-    /** There is no room for it. */
+    /** The disk is full. */
     record DiskFull() implements Outcome {}
 
-    /** It is more than the server or its sender may keep. */
+    /** The file exceeds the quota of the server or of its sender. */
     record OverQuota(Held.Full quota) implements Outcome {}
 
-    /** There is none, or it is over. */
+    /** The upload does not exist or has expired. */
     record Absent() implements Outcome {}
   }
 
-  /** Begins to remove what is over. */
+  /** Starts the periodic cleanup. */
   public void start() {
     cleaning.startLater();
     sweeping.start();
   }
 
   /**
+   * Creates an upload.
+   *
    * @param length in bytes
-   * @param metadata what {@link Metadata} can read
+   * @param metadata a header that {@link Metadata} can parse
    */
   public Outcome begin(RoomId room, UserId sender, long length, String metadata) {
     Instant now = place.clock().instant();
@@ -130,8 +132,8 @@ public final class Uploads implements AutoCloseable {
   }
 
   /**
-   * Somebody's upload as it is, with no request still at work on it, so that its sender may go on
-   * from there.
+   * Returns the upload's state after preempting any active request, so that the sender can resume
+   * from it.
    */
   public Outcome look(Upload asked) throws IOException {
     try (Turn turn = turns.take(asked.uploadId(), () -> {}).orElse(null)) {
@@ -143,7 +145,7 @@ public final class Uploads implements AutoCloseable {
     }
   }
 
-  /** Somebody's upload into a room; whoever is no member of it must not get here. */
+  /** Finds a user's upload in a room. The caller must have checked membership. */
   public Optional<Upload> find(UploadId upload, RoomId room, UserId sender) {
     return place.store().find(upload, room, sender, place.clock().instant());
   }
@@ -157,11 +159,11 @@ public final class Uploads implements AutoCloseable {
   }
 
   /**
-   * Adds what comes. When the bytes break off, by an exception, what came before is kept.
+   * Appends bytes. If reading throws an exception, the bytes received before it are kept.
    *
-   * @param offset the first of these bytes in the file
-   * @param bytes closed from another thread when a newer request takes over
-   * @throws IOException when nothing can be written
+   * @param offset the position of these bytes in the file
+   * @param bytes closed by another thread if a newer request takes over
+   * @throws IOException if the bytes cannot be stored
    */
   public Outcome append(Upload asked, long offset, InputStream bytes) throws IOException {
     try (Turn turn = turns.take(asked.uploadId(), bytes).orElse(null)) {
@@ -235,14 +237,14 @@ public final class Uploads implements AutoCloseable {
     if (!place
         .store()
         .complete(upload.uploadId(), file.fileId(), place.clock().instant().plus(LIFE))) {
-      files.remove(file.fileId(), upload.sender()); // another server was first
+      files.remove(file.fileId(), upload.sender()); // another server completed it first
       return state(upload);
     }
     place.parts().remove(upload.uploadId());
     return new Outcome.Complete(upload, file);
   }
 
-  /** Gives an upload up; the file that it became stays. */
+  /** Terminates an upload. A file that it already produced is kept. */
   public void end(Upload upload) throws IOException {
     try (Turn turn = turns.take(upload.uploadId(), () -> {}).orElse(null)) {
       LOG.debug("upload {} ends with {}", upload.uploadId(), turn);
@@ -251,12 +253,12 @@ public final class Uploads implements AutoCloseable {
   }
 
   private void remove(UploadId upload) throws IOException {
-    place.store().takeTurn(upload); // nobody adds to it any more
+    place.store().takeTurn(upload); // fences out any active writer
     place.parts().remove(upload);
     place.store().remove(upload);
   }
 
-  /** Removes what is over. */
+  /** Deletes expired uploads. */
   public void removeExpired() {
     List<UploadId> expired = place.store().expired(place.clock().instant(), AT_ONCE);
     while (!expired.isEmpty()) {
@@ -274,7 +276,7 @@ public final class Uploads implements AutoCloseable {
     }
   }
 
-  /** Removes parts that a crash left and that no upload knows. */
+  /** Deletes orphaned parts left by a crash. */
   private void removeLeft() {
     try {
       place.parts().removeUntouched(place.clock().instant().minus(LIFE.multipliedBy(2)));

@@ -1,9 +1,9 @@
 /**
- * Takes files in and lets them go: {@link io.kodama.attachments.Receiver} writes what somebody
- * sends, looks at what it is, takes out where a picture was taken, and keeps it in store and vault;
- * {@link io.kodama.attachments.Uploads} collects what comes over several requests, and gives it to
- * the receiver then; {@link io.kodama.attachments.Remover} removes the bytes whose row is gone. A
- * message takes a file up in the transaction that stores it.
+ * Stores and deletes uploaded files. {@link io.kodama.attachments.Receiver} writes an upload,
+ * detects its type, strips GPS locations from images, and saves it in the database and the blob
+ * store. {@link io.kodama.attachments.Uploads} collects resumable uploads and passes them to the
+ * receiver. {@link io.kodama.attachments.Remover} deletes blobs whose database row is gone. A file
+ * is attached to a message in the transaction that stores the message.
  */
 @NullMarked
 package io.kodama.feature.attachments;

@@ -22,9 +22,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that the server has of one person, for them to take along: account and profile, how and where
- * they sign in, their rooms, what they wrote, sent, reacted to and saved. Nothing that would open
- * the account is in it.
+ * Exports a user's personal data: account, profile, sessions and sign-in methods, rooms, messages,
+ * files, reactions and saved messages. The archive contains no credentials.
  */
 public final class AccountArchive {
 
@@ -44,7 +43,7 @@ public final class AccountArchive {
   record Account(@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String email, Self person) {}
 
   /**
-   * @param leftAt null where the person still is
+   * @param leftAt null if the user is still a member
    */
   record RoomStay(
       RoomId roomId,
@@ -67,7 +66,7 @@ public final class AccountArchive {
 
   record Reaction(RoomId roomId, long seq, String reaction) {}
 
-  /** Empty where nobody is left of that id. */
+  /** Returns the user, or empty if the account does not exist or was deleted. */
   Optional<Person> person(UserId user) {
     return profiles.people(List.of(user)).stream().filter(p -> !p.user().isFormer()).findFirst();
   }

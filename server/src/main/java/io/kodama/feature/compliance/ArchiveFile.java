@@ -21,8 +21,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * A ZIP of JSON files that leaves while it is written: however long a list in it is, only a piece
- * of it is in memory. Texts are JSON's own, whatever people wrote.
+ * Streams a ZIP archive of JSON files. Only one page of a list is in memory at a time. User text is
+ * always written as escaped JSON strings.
  */
 final class ArchiveFile implements AutoCloseable {
 
@@ -40,7 +40,7 @@ final class ArchiveFile implements AutoCloseable {
     zip = new ZipOutputStream(out, StandardCharsets.UTF_8);
   }
 
-  /** A file with one value. */
+  /** Adds an entry that contains one JSON value. */
   void add(String name, Object value) throws IOException {
     add(name, Json.write(value));
   }
@@ -51,12 +51,15 @@ final class ArchiveFile implements AutoCloseable {
     zip.closeEntry();
   }
 
-  /** Fills a list. */
+  /** Writes the items of a list. */
   interface Filling {
     void fill() throws IOException;
   }
 
-  /** A file with a list, one item a line, of what {@link #items} is given meanwhile. */
+  /**
+   * Adds an entry that contains a JSON array, one item per line. The callback supplies the items
+   * through {@link #items}.
+   */
   void addList(String name, Filling filling) throws IOException {
     zip.putNextEntry(new ZipEntry(name));
     zip.write(BEGIN);
@@ -66,7 +69,7 @@ final class ArchiveFile implements AutoCloseable {
     zip.closeEntry();
   }
 
-  /** All items of a list that is read in pieces. */
+  /** Writes all items of a paged list. */
   <T> void items(LongFunction<Piece<T>> read, Function<T, ?> view) throws IOException {
     Long next = ArchiveStore.START;
     while (next != null) {
@@ -86,13 +89,16 @@ final class ArchiveFile implements AutoCloseable {
     zip.write(Json.write(item));
   }
 
-  /** Notes the files of a message, for {@link #addFiles}. */
+  /** Records the attachments of a message for {@link #addFiles}. */
   Message withFiles(Message message) {
     files.addAll(message.files());
     return message;
   }
 
-  /** The files that were noted, and more: each by its id and name, as it lies there. */
+  /**
+   * Adds the recorded attachments and {@code more} unchanged, each named after its id and file
+   * name.
+   */
   void addFiles(Collection<Attachment> more, Optional<FilePorts.Kept> kept) throws IOException {
     files.addAll(more);
     if (kept.isEmpty()) {

@@ -16,7 +16,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 
-/** A person's data as one file: for the person, and for an administrator whom they ask for it. */
+/** Exports a user's personal data as one archive, for the user or for an administrator. */
 public final class ArchiveRoutes implements Routes {
 
   static final Map<String, String> HEADERS =

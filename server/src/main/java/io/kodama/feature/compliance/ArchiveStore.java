@@ -27,14 +27,14 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What belongs to a person, or is under a legal hold, in pieces that fit into memory whatever there
- * is. A list ends with a piece that has no {@link Piece#next}.
+ * Reads a user's personal data, or the data under a legal hold, for export. Results come in chunks
+ * of bounded size. The last chunk has no {@link Piece#next}.
  */
 public final class ArchiveStore {
 
-  // Archives on PostgreSQL: each piece is a question of its own, so that none lasts.
+  // Reads export data from PostgreSQL. Each chunk is a separate query, so that no query runs long.
 
-  /** Where a list begins. */
+  /** The cursor of the first chunk. */
   public static final long START = 0;
 
   private static final Sql ADDRESS = Sql.of("archive", "address_of_user");
@@ -46,11 +46,12 @@ public final class ArchiveStore {
   private static final Sql WORDINGS = Sql.of("archive", "earlier_wordings");
   private static final Sql FILES = Sql.of("archive", "held_files");
 
-  /** Items of a piece. */
+  /** The number of items per chunk. */
   private static final int AT_ONCE = 500;
 
   /**
-   * How many messages of a room are looked through for a piece: what somebody wrote may be rare.
+   * The number of a room's messages that are scanned per chunk, because a user's messages may be
+   * sparse.
    */
   private static final int WINDOW = 20_000;
 
@@ -60,7 +61,7 @@ public final class ArchiveStore {
     this.database = database;
   }
 
-  /** A person's e-mail address. */
+  /** Returns a user's email address. */
   public Optional<String> address(UserId user) {
     return database
         .autocommit(
@@ -74,7 +75,7 @@ public final class ArchiveStore {
         .flatMap(address -> address);
   }
 
-  /** The rooms that a person is or was in. */
+  /** Returns the user's current and past room memberships. */
   public List<Stay> rooms(UserId user) {
     return database.autocommit(
         "list rooms of user " + user,
@@ -94,9 +95,9 @@ public final class ArchiveStore {
   }
 
   /**
-   * Messages of a room in their order, but for deleted ones.
+   * Returns a room's messages in order, excluding deleted ones.
    *
-   * @param writer null for everybody's
+   * @param writer the author to filter by; null for all
    */
   public Piece<Message> written(Room room, @Nullable UserId writer, long from) {
     Remote remote = database.remote();
@@ -136,7 +137,7 @@ public final class ArchiveStore {
     return new Piece<>(found, part.messages().size() == AT_ONCE ? part.upTo() : null);
   }
 
-  /** A person's reactions in a room. */
+  /** Returns a user's reactions in a room. */
   public Piece<Reacted> reacted(Room room, UserId user, long from) {
     Remote remote = database.remote();
     if (remote != null) {
@@ -175,7 +176,7 @@ public final class ArchiveStore {
     return new Piece<>(found, piece.next());
   }
 
-  /** Who wrote what is under a hold, by the names that they had. */
+  /** Returns the authors of the messages under a hold, with the names that they had. */
   public Piece<Writer> writers(Hold hold, long from) {
     List<Writer> found =
         database.autocommit(
@@ -202,12 +203,12 @@ public final class ArchiveStore {
         new UserId(row.getLong(1)), row.getString(2), row.getString(3), row.getString(4));
   }
 
-  /** What messages under a hold said before they were edited, deleted or expired. */
+  /** Returns the versions of held messages from before they were edited, deleted or expired. */
   public Piece<Wording> wordings(Hold hold, long from) {
     return piece(held(WORDINGS, hold, from, ArchiveStore::wording), Wording::number);
   }
 
-  /** The files of messages that were deleted under a hold. */
+  /** Returns the files of messages that were deleted under a hold. */
   public Piece<Attachment> files(Hold hold, long from) {
     return piece(held(FILES, hold, from, FileRow::read), file -> file.fileId().value());
   }
@@ -246,12 +247,16 @@ public final class ArchiveStore {
   }
 
   /**
-   * @param next where the next one begins; null after the last
+   * A part of a list.
+   *
+   * @param next the cursor of the next chunk; null for the last chunk
    */
   public record Piece<T>(List<T> items, @Nullable Long next) {}
 
   /**
-   * @param leftAt null for who is still there
+   * A room membership.
+   *
+   * @param leftAt null if the user is still a member
    * @param knownName the room's current name, or its name when the user left; null if it had none
    */
   public record Stay(
@@ -266,7 +271,7 @@ public final class ArchiveStore {
   public record Writer(
       UserId userId, String username, String displayName, @Nullable String email) {}
 
-  /** Wording of a message until a moment. */
+  /** A version of a message, valid until it was replaced. */
   public record Wording(
       long number,
       RoomId roomId,

@@ -15,15 +15,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
 /**
- * Has messages deleted whose time is over. Rooms take turns, so that one with a million of them
- * holds up no other, and between two steps the disk belongs to those who write. A virtual thread of
- * its own.
+ * Deletes messages whose retention period has ended. Rooms are processed round-robin, so a room
+ * with a million expired messages delays no other, and a pause between batches leaves the disk to
+ * writers. Runs on a dedicated virtual thread.
  */
 public final class Expiry implements AutoCloseable {
 
   private static final Duration PERIOD = Duration.ofMinutes(1);
 
-  /** Looking through all rooms takes this part of the time at most. */
+  /**
+   * After a scan of all rooms finds nothing, the next waits this multiple of its duration, which
+   * bounds the share of time spent scanning.
+   */
   private static final int SHARE = 100;
 
   private static final int ROOMS = 1_000;
@@ -38,7 +41,7 @@ public final class Expiry implements AutoCloseable {
   private volatile Instant oldest = Instant.MAX;
 
   /**
-   * @param serverDays how long messages are kept where a room has no rule of its own; 0 is for good
+   * @param serverDays the retention period for rooms without a rule; 0 keeps messages forever
    */
   public Expiry(
       RetentionStore store, IntSupplier serverDays, InstantSource clock, Metrics metrics) {
@@ -62,13 +65,15 @@ public final class Expiry implements AutoCloseable {
     working.start();
   }
 
-  /** How long ago the message should have gone that is overdue longest. Any thread. */
+  /**
+   * Returns how long the most overdue message has been due for deletion. Callable from any thread.
+   */
   Duration behind() {
     Instant since = oldest;
     return since.equals(Instant.MAX) ? Duration.ZERO : Duration.between(since, clock.instant());
   }
 
-  /** Until nothing is left to delete, or another process is at it. */
+  /** Runs until nothing is left to delete or another process takes over. */
   void work() {
     List<Overdue> overdue = look();
     while (!overdue.isEmpty() && expire(overdue)) {
@@ -88,7 +93,7 @@ public final class Expiry implements AutoCloseable {
     return overdue;
   }
 
-  /** Whether all of it is done, and there may be more rooms. */
+  /** Returns true if all these rooms are done, in which case there may be more. */
   private boolean expire(List<Overdue> overdue) {
     Queue<RoomId> waiting = new ArrayDeque<>(overdue.stream().map(Overdue::roomId).toList());
     while (!waiting.isEmpty()) {
@@ -107,7 +112,7 @@ public final class Expiry implements AutoCloseable {
     return true;
   }
 
-  /** False when this is closed. */
+  /** Returns false if this task has been closed. */
   private boolean pause() {
     try {
       return !closing.await(breath.toMillis(), TimeUnit.MILLISECONDS);
@@ -117,7 +122,7 @@ public final class Expiry implements AutoCloseable {
     }
   }
 
-  /** Ends after the step under way. */
+  /** Stops after the current batch. */
   @Override
   public void close() {
     closing.countDown();

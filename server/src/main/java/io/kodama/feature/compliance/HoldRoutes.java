@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Legal holds, and what is under one as a file. For administrators; nobody else learns of them. */
+/** Manages legal holds and exports the held data. Holds are visible only to administrators. */
 public final class HoldRoutes implements Routes {
 
   private static final int MAX_REASON = 500;
@@ -128,7 +128,9 @@ public final class HoldRoutes implements Routes {
         ArchiveRoutes.HEADERS);
   }
 
-  /** What is there as people see it, and what they do not see any more. */
+  /**
+   * Writes the held data, including earlier versions and deleted content that users no longer see.
+   */
   private void write(Hold hold, OutputStream out) throws IOException {
     try (ArchiveFile file = new ArchiveFile(out)) {
       file.add("hold.json", HoldView.of(hold));

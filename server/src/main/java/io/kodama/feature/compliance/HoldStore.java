@@ -18,14 +18,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Legal holds: of a room, or of what a person writes. Nobody notices one. Messages under it are
- * edited, deleted and expire as ever, but what they said before stays for administrators to export,
- * until the last hold that concerns them is released.
+ * Legal holds on a room or on a user's messages. Holds are invisible to users. Held messages can be
+ * edited, deleted and expired as usual, but their previous content is retained for export by
+ * administrators until the last applicable hold is released.
  */
 public final class HoldStore {
 
-  // Legal holds on PostgreSQL. What they keep is written by triggers, whichever statement of
-  // whichever server would lose it.
+  // Legal holds in PostgreSQL. Triggers preserve the held data, regardless of which statement or
+  // server would remove it.
 
   private static final Sql NAME_OF_ROOM = Sql.of("holds", "name_of_room");
   private static final Sql NAME_OF_USER = Sql.of("holds", "name_of_user");
@@ -38,7 +38,7 @@ public final class HoldStore {
   private static final Sql FORGET_FILES = Sql.of("holds", "forget_files");
   private static final Sql FORGET_HOLD = Sql.of("holds", "forget_hold");
 
-  /** Few enough that each transaction is over within some tens of milliseconds. */
+  /** Small enough that each transaction takes only tens of milliseconds. */
   private static final int MESSAGES_AT_ONCE = 2_000;
 
   private final PostgresDatabase database;
@@ -47,7 +47,7 @@ public final class HoldStore {
     this.database = database;
   }
 
-  /** Empty where there is no such room. */
+  /** Places a hold on a room. Returns empty if the room does not exist. */
   public Optional<Hold> hold(RoomId room, String reason, Actor by, Instant now) {
     return database.transact(
         "hold room " + room,
@@ -63,7 +63,7 @@ public final class HoldStore {
         });
   }
 
-  /** Empty where there is no such person. */
+  /** Places a hold on a user. Returns empty if the user does not exist. */
   public Optional<Hold> hold(UserId user, String reason, Actor by, Instant now) {
     return database.transact(
         "hold what user " + user + " writes",
@@ -117,7 +117,7 @@ public final class HoldStore {
         SqlValues.instant(row, 6));
   }
 
-  /** Those that stand, the newest first. */
+  /** Returns the active holds, newest first. */
   public List<Hold> holds() {
     return database.autocommit(
         "list holds",
@@ -140,9 +140,9 @@ public final class HoldStore {
   }
 
   /**
-   * What only this one kept is removed soon after.
+   * Releases a hold. Data that only this hold retained is deleted soon afterwards.
    *
-   * @return false where no such hold stands
+   * @return false if there is no such active hold
    */
   public boolean release(long holdId, Actor by, Instant now) {
     return database.transact(
@@ -165,7 +165,10 @@ public final class HoldStore {
 
   private record Released(long holdId, @Nullable Long room, @Nullable Long user) {}
 
-  /** Removes some of what only holds kept that were released; whether there may be more to do. */
+  /**
+   * Deletes a batch of the data that only released holds retained. Returns whether more work may
+   * remain.
+   */
   public static boolean sweep(Connection connection) throws SQLException {
     Optional<Released> next;
     try (Query statement = NEXT_RELEASED.on(connection)) {
@@ -199,9 +202,11 @@ public final class HoldStore {
   }
 
   /**
-   * @param roomId null for one of a person
-   * @param userId null for one of a room
-   * @param name what it was called when the hold began
+   * A legal hold.
+   *
+   * @param roomId null for a hold on a user
+   * @param userId null for a hold on a room
+   * @param name the name of the room or user when the hold began
    */
   public record Hold(
       long holdId,

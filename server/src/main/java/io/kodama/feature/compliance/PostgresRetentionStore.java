@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** How long messages are kept, on PostgreSQL. */
+/** The PostgreSQL implementation of {@link RetentionStore}. */
 public final class PostgresRetentionStore implements RetentionStore {
 
   private static final Sql RULE = Sql.of("retention", "rule_of_room");
@@ -37,7 +37,7 @@ public final class PostgresRetentionStore implements RetentionStore {
   private static final Sql NOTE_OLDEST = Sql.of("remote", "note_oldest");
   private static final Sql PASS = Sql.of("retention", "pass_messages");
 
-  /** Few enough that who writes in the room waits for some hundredths of a second at most. */
+  /** Small enough that writers in the room wait a few hundredths of a second at most. */
   private static final int MESSAGES_AT_ONCE = 200;
 
   private final PostgresDatabase database;
@@ -96,7 +96,7 @@ public final class PostgresRetentionStore implements RetentionStore {
         });
   }
 
-  /** A message at the beginning of what is left of a room. */
+  /** One of the oldest unprocessed messages of a room. */
   private record Oldest(long seq, UserId userId, boolean deleted, boolean over) {}
 
   @Override
@@ -129,7 +129,7 @@ public final class PostgresRetentionStore implements RetentionStore {
         });
   }
 
-  /** As its author would delete it. */
+  /** Returns a request that deletes the message on behalf of its author. */
   private static Wanted deletion(RoomId room, Oldest message, Instant now) {
     return new Wanted(
         room, message.seq(), message.userId(), new Change.Delete(), false, Instant.EPOCH, now);
@@ -153,8 +153,9 @@ public final class PostgresRetentionStore implements RetentionStore {
   }
 
   /**
-   * The same where there is a remote store. The room remembers when the first was accepted that
-   * stays, so that nobody has to ask there whether it is over.
+   * Reads the oldest messages if there is an external store. Records the timestamp of the first
+   * retained message in the room's row, so that later expiry checks need not query the external
+   * store.
    */
   private static List<Oldest> oldest(
       Remote remote, Connection connection, RoomId room, int serverDays, Instant now)
@@ -195,7 +196,9 @@ public final class PostgresRetentionStore implements RetentionStore {
   }
 
   /**
-   * @param days 0: what is left is kept for good
+   * A room's expiry state.
+   *
+   * @param days 0 to keep the remaining messages forever
    */
   private record Expiry(long expiredSeq, int days) {
 

@@ -24,8 +24,8 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long a room keeps its messages. Its members see it; administrators of the server choose, and
- * the room's owner where they let owners.
+ * Manages a room's retention period. Members can read it. Server administrators can change it, and
+ * so can the room owner if the server settings allow that.
  */
 public final class RetentionRoutes implements Routes {
 
@@ -53,10 +53,10 @@ public final class RetentionRoutes implements Routes {
   public record Rule(@Nullable Long retentionDays) {}
 
   /**
-   * @param retentionDays 0 for good
-   * @param serverRetentionDays what holds for rooms without a rule of their own
-   * @param own whether the room has one
-   * @param mayChange whether the caller may give it one
+   * @param retentionDays 0 to keep messages permanently
+   * @param serverRetentionDays the default for rooms without an override
+   * @param own whether the room overrides the default
+   * @param mayChange whether the caller may set an override
    */
   record Retention(int retentionDays, int serverRetentionDays, boolean own, boolean mayChange) {}
 
@@ -91,7 +91,9 @@ public final class RetentionRoutes implements Routes {
     return read(call);
   }
 
-  /** For who may not see the room it is not there. */
+  /**
+   * Returns whether the caller may change the period. Throws 404 if the caller cannot see the room.
+   */
   private boolean mayChange(Call call, RoomId room, TeamConfig now) {
     Optional<Membership> place = rooms.membership(room, call.userId());
     if (call.person().admin()) {

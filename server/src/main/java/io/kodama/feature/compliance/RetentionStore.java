@@ -7,49 +7,54 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * How long messages are kept. Of what is over, the same is left as of any deleted message: its
- * place, and by which client id it was sent. So {@code seq} has no gaps, a repeat is recognised for
- * ever, and who holds the message learns of it as of any other change.
+ * Message retention. An expired message leaves the same tombstone as a deleted one: its position
+ * and its client ID. As a result, {@code seq} has no gaps, duplicates are always detected, and
+ * clients learn of the expiry like any other change.
  *
- * <p>A message goes when it and all before it in its room are old enough.
+ * <p>A message expires when it and all earlier messages in its room are old enough.
  */
 public interface RetentionStore {
 
-  /** The room's own rule, in days, 0 for good; empty where the server's holds. */
+  /**
+   * Returns the room's own retention period in days (0 for forever), or empty if the server default
+   * applies.
+   */
   OptionalInt ruleOf(RoomId room);
 
   /**
-   * Gives a room a rule of its own, or none.
+   * Sets or clears a room's own retention period.
    *
-   * @param days empty: the server's holds
+   * @param days empty to use the server default
    */
   void setRule(RoomId room, OptionalInt days, Actor by, Instant now);
 
   /**
-   * Rooms with messages that should be gone, the longest overdue first.
+   * Returns rooms with expired messages, longest overdue first.
    *
-   * @param serverDays what holds for rooms without a rule; 0 is for good
+   * @param serverDays the period for rooms without their own; 0 for forever
    */
   List<Overdue> overdue(int serverDays, Instant now, int limit);
 
   /**
-   * @param since when the room's oldest message should have gone
+   * A room with expired messages.
+   *
+   * @param since when its oldest message expired
    */
   record Overdue(RoomId roomId, Instant since) {}
 
-  /** What one step did. */
+  /** The result of one expiry step. */
   enum Step {
-    /** Some messages went, and there may be more. */
+    /** Some messages were deleted, and more may be expired. */
     MORE,
-    /** Nothing is left to do in the room. */
+    /** The room has no expired messages left. */
     DONE,
-    /** Another server is at it. */
+    /** Another server is processing the room. */
     TAKEN
   }
 
   /**
-   * Deletes the oldest messages of a room that are over, as many as hold nobody up, in one
-   * transaction; by the rules that hold now.
+   * Deletes a room's oldest expired messages according to the current policy, in one transaction.
+   * The batch is small enough not to delay writers.
    */
   Step expire(RoomId room, int serverDays, Instant now);
 }

@@ -34,7 +34,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Links that go by e-mail. They are written when nobody waits for an answer any more. */
+/**
+ * Queues emails with password reset, registration and invitation links. The emails are composed
+ * asynchronously, after the response.
+ */
 public final class LetterRoutes implements Routes {
 
   private static final int MOST_AT_ONCE = 200;
@@ -83,7 +86,7 @@ public final class LetterRoutes implements Routes {
   }
 
   /**
-   * @param name a user name or an e-mail address
+   * @param name a username or an email address
    */
   public record Forgotten(@Nullable String name, @Nullable String language) {}
 
@@ -95,7 +98,7 @@ public final class LetterRoutes implements Routes {
       @Nullable List<@Nullable String> roomIds,
       @Nullable Long expiresIn) {}
 
-  /** Neither the answer nor its time tells who has an account. */
+  /** Neither the response nor its timing reveals whether the account exists. */
   private Answer forgotten(Call call) {
     networks.registrationFrom(call);
     Forgotten body = call.body(Forgotten.class);
@@ -113,8 +116,8 @@ public final class LetterRoutes implements Routes {
   }
 
   /**
-   * A link to an address that opens an account. Who has one already gets a link into that: the
-   * answer is the same.
+   * Emails a registration link. If the address already has an account, it gets a link to that
+   * account instead, and the response is the same.
    */
   private Answer join(Call call) {
     networks.registrationFrom(call);

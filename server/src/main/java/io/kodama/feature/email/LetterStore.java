@@ -22,12 +22,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Letters that wait to be sent by e-mail; {@link #MOST} at most. Nothing in them is secret: codes
- * are made when a letter is written. Several processes may take letters at once.
+ * The queue of outgoing email, limited to {@link #MOST} entries. Entries contain no secrets,
+ * because codes are generated when an email is composed. Several processes may poll the queue
+ * concurrently.
  */
 public final class LetterStore {
 
-  /** Letters that wait at a time. */
+  /** The maximum number of queued emails. */
   public static final int MOST = 20_000;
 
   /** Email invitations that a user other than an administrator may send in any 24 hours. */
@@ -47,10 +48,13 @@ public final class LetterStore {
   private static final Sql UNDELIVERABLE = Sql.of("letters", "note_undeliverable");
   private static final Sql LANGUAGE = Sql.of("letters", "language_of_user");
 
-  /** Accounts that share an address and are written to when one of them forgot a password. */
+  /**
+   * The maximum number of accounts with the same address that get an email for one password reset
+   * request.
+   */
   private static final int MOST_ALIKE = 5;
 
-  /** Whoever sends letters, for the audit log. */
+  /** The audit log actor for the mail sender. */
   private static final Actor MAIL = new Actor(null, "mail", "");
 
   private final PostgresDatabase database;
@@ -60,10 +64,10 @@ public final class LetterStore {
   }
 
   /**
-   * Somebody says that they forgot their password; whether anybody is meant is seen later, when
-   * nobody waits for an answer.
+   * Queues a password reset request. The account is looked up later, after the response has been
+   * sent.
    *
-   * @param typed a user name or an address
+   * @param typed a username or an email address
    */
   public boolean addForgotten(String typed, String language, Instant now) {
     return database.autocommit(
@@ -71,8 +75,8 @@ public final class LetterStore {
   }
 
   /**
-   * Somebody wants an account and says that this address is theirs; whether they have one already
-   * is seen later too.
+   * Queues a self-registration request for an email address. The check for an existing account also
+   * happens later.
    */
   public boolean addJoining(String email, String language, Instant now) {
     return database.autocommit(
@@ -80,9 +84,10 @@ public final class LetterStore {
   }
 
   /**
-   * A link for a new password, to an address that the user has by then.
+   * Queues a password reset link, which goes to the address that the user has at the time of
+   * sending.
    *
-   * @param language unless the user's devices say another
+   * @param language used unless the user's devices specify another language
    */
   public boolean addReset(UserId user, String language, Instant now) {
     return database.transact(
@@ -150,7 +155,7 @@ public final class LetterStore {
     return new Queued.All();
   }
 
-  /** False when too many wait. */
+  /** Queues an email. Returns false if the queue is full. */
   private static boolean add(Connection connection, Subject subject, String language, Instant now)
       throws SQLException {
     return add(connection, subject, language, now, MOST);
@@ -190,7 +195,8 @@ public final class LetterStore {
   }
 
   /**
-   * The letter that is due longest. It is due again after a while, in case whoever took it dies.
+   * Leases the email that has been due longest. It becomes due again when the lease expires, in
+   * case the caller crashes.
    */
   public Optional<Waiting> take(Instant now, Duration lease) {
     return database.autocommit(
@@ -217,11 +223,11 @@ public final class LetterStore {
   }
 
   /**
-   * Puts letters to everybody who is meant in the place of this one, which somebody asked for who
-   * is not signed in. Who wants an account and has none gets an invitation from nobody. Accounts
-   * that have reached {@link #RESETS_PER_HOUR} are skipped.
+   * Replaces an unauthenticated request with an email to each matching recipient. A
+   * self-registration for an address without an account creates an invitation without an inviter.
+   * Accounts that have reached {@link #RESETS_PER_HOUR} are skipped.
    *
-   * @param expires when that is good no more
+   * @param expires when that invitation expires
    */
   public void resolve(Waiting asked, Instant now, Instant expires) {
     String typed = typed(asked.subject());
@@ -273,7 +279,10 @@ public final class LetterStore {
     }
   }
 
-  /** Whom a letter about a password goes to; nothing when they are gone or have no address. */
+  /**
+   * Returns the recipient of a password reset email, or empty if the user no longer exists or has
+   * no address.
+   */
   public Optional<Receiver> receiver(UserId user) {
     return database.autocommit(
         "find who gets a letter",
@@ -298,7 +307,7 @@ public final class LetterStore {
         });
   }
 
-  /** It was sent, or there is nobody to send it to. */
+  /** Deletes an email that was sent or has no recipient. */
   public void remove(Waiting letter) {
     database.autocommit("remove letter", connection -> remove(connection, letter));
   }
@@ -310,7 +319,7 @@ public final class LetterStore {
     }
   }
 
-  /** It can never be delivered, which the audit log and its invitation say. */
+  /** Records a permanent delivery failure in the audit log and on the email's invitation. */
   public void giveUp(Waiting letter, String address, String reason, Instant now) {
     database.transact(
         "give up letter",
@@ -347,7 +356,7 @@ public final class LetterStore {
     record QueueFull() implements Queued {}
   }
 
-  /** What a letter is about. */
+  /** The purpose of an email. */
   public sealed interface Subject {
     record Forgotten(String typed) implements Subject {}
 
@@ -359,7 +368,9 @@ public final class LetterStore {
   }
 
   /**
-   * @param attempts this one included
+   * An email in the queue.
+   *
+   * @param attempts the number of attempts, including the current one
    */
   public record Waiting(
       long id, Subject subject, String language, int attempts, Instant createdAt) {}

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends what waits in the store, a few letters at a time. What the mail server does not take now
- * waits longer each time, for a day; so does everything while the server is away. Several processes
- * share the work. Virtual threads of its own.
+ * Sends the email queued in the outbox, a few at a time. Temporary failures, including SMTP
+ * outages, are retried with increasing delays for a day. Several processes can share the work. Runs
+ * on dedicated virtual threads.
  */
 public final class Mailer implements AutoCloseable {
 
@@ -34,19 +34,19 @@ public final class Mailer implements AutoCloseable {
   /** Microsoft 365 allows three concurrent SMTP connections per mailbox. */
   private static final int AT_ONCE = 3;
 
-  /** Longer than a carrier takes. */
+  /** Longer than any delivery attempt. */
   private static final Duration LEASE = Duration.ofMinutes(5);
 
   private static final Patience PATIENCE =
       new Patience(Duration.ofSeconds(15), 7, Duration.ofDays(1));
 
-  /** For how long a link opens an account for who asked for one. */
+  /** The validity of a registration link. */
   private static final Duration TO_JOIN = Duration.ofDays(1);
 
-  /** Who has links for new passwords made that somebody asked for without signing in. */
+  /** The actor recorded for password reset links that were requested without signing in. */
   private static final Actor BY_MAIL = new Actor(null, "mail", "");
 
-  /** What letters are written with. */
+  /** The services needed to compose emails. */
   public record Desk(
       LetterStore letters, ResetCodes resets, Invitations invitations, TeamRules rules) {}
 
@@ -58,7 +58,7 @@ public final class Mailer implements AutoCloseable {
   private final Workers workers = new Workers("mailer", AT_ONCE, this::work);
 
   /**
-   * @param publicUrl what links begin with
+   * @param publicUrl the base URL of links
    */
   public Mailer(
       Desk desk, Carrier carrier, String publicUrl, InstantSource clock, Metrics metrics) {
@@ -88,7 +88,7 @@ public final class Mailer implements AutoCloseable {
     }
     Optional<Letter> written = write(waiting);
     if (written.isEmpty()) {
-      desk.letters().remove(waiting); // Nobody is there to read it.
+      desk.letters().remove(waiting); // The email no longer has a recipient.
       return;
     }
     Letter letter = written.get();
@@ -143,7 +143,7 @@ public final class Mailer implements AutoCloseable {
     return desk.rules().now().name();
   }
 
-  /** What is under way is not waited for: it is due again after a while. */
+  /** Does not wait for emails in flight. They become due again when their lease expires. */
   @Override
   public void close() {
     workers.close();

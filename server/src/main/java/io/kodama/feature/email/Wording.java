@@ -9,7 +9,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** What letters say: one for each language. */
+/** The email templates of each language. */
 enum Wording {
   EN(
       "d MMMM y",
@@ -84,7 +84,7 @@ enum Wording {
    */
   private static final Pattern LINKING = Pattern.compile("(?<=\\S)[.:/@\\\\。．｡](?=\\S)|(?<==)\\?");
 
-  /** Shows nothing, and ends what could be an address. */
+  /** An invisible character that stops email clients from detecting a link. */
   private static final String JOINT = "\u200C";
 
   private final DateTimeFormatter day;
@@ -118,7 +118,7 @@ enum Wording {
   }
 
   /**
-   * @param team its name
+   * @param team the team's name
    */
   Letter reset(Receiver to, String team, String url) {
     String sender = plain(team);

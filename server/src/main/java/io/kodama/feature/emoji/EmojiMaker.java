@@ -13,10 +13,10 @@ import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Base64;
 
-/** Makes the server's own emoji of pictures that people have. Any thread; blocks. */
+/** Creates custom emoji from uploaded images. Thread-safe and blocking. */
 public final class EmojiMaker {
 
-  /** Of a picture, in bytes. */
+  /** Maximum image size in bytes. */
   public static final int MAX_PICTURE = 256 * 1024;
 
   private static final int ID_BYTES = 16;
@@ -30,22 +30,22 @@ public final class EmojiMaker {
     this.clock = clock;
   }
 
-  /** What came of a picture. */
+  /** The result of adding an emoji. */
   public sealed interface Outcome {
 
     record Added(Emoji emoji) implements Outcome {}
 
-    /** It is no PNG, JPEG, WebP or GIF that can be read. */
+    /** The image is not a readable PNG, JPEG, WebP or GIF. */
     record NoPicture() implements Outcome {}
 
-    /** It has too many pixels. */
+    /** The image has too many pixels. */
     record TooLarge() implements Outcome {}
 
-    /** There are {@link EmojiStore#MOST} already. */
+    /** The server already has {@link EmojiStore#MOST} emoji. */
     record TooMany() implements Outcome {}
   }
 
-  /** Adds one, or gives it another picture. */
+  /** Adds an emoji or replaces its image. */
   public Outcome make(EmojiName name, byte[] picture, UserId by) {
     return switch (pictures.make(picture)) {
       case EmojiPicture.Outcome.Made(ByteBuffer bytes, String type) -> {
@@ -59,7 +59,7 @@ public final class EmojiMaker {
     };
   }
 
-  /** Another picture has another one, and nobody can guess it. */
+  /** Returns an unguessable id that changes with the image. */
   private static String id(EmojiName name, ByteBuffer picture) {
     try {
       MessageDigest sha = MessageDigest.getInstance("SHA-256");

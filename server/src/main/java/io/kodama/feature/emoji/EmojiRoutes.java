@@ -27,12 +27,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The server's own emoji. Whoever knows the address of a picture may see it, so that pages can show
- * it; it cannot be guessed, and is another one for another picture.
+ * Manages custom emoji. Images are served without authentication so that web pages can display
+ * them. An image's URL is unguessable and changes when the image is replaced.
  */
 public final class EmojiRoutes implements Routes {
 
-  /** A picture never changes, and browsers need not ask again. */
+  /** Images are immutable, so browsers can cache them without revalidation. */
   private static final Map<String, String> HEADERS =
       Map.of(
           "Cache-Control", "private, max-age=31536000, immutable",
@@ -61,13 +61,13 @@ public final class EmojiRoutes implements Routes {
   }
 
   /**
-   * @param mayAdd whether the caller may add some
+   * @param mayAdd whether the caller may add emoji
    */
   record Listed(
       List<EmojiView> emoji, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean mayAdd) {}
 
   /**
-   * @param userId who added it, and may remove it
+   * @param userId the user who added the emoji and may delete it
    */
   record EmojiView(String name, String url, UserId userId) {
 
@@ -115,7 +115,10 @@ public final class EmojiRoutes implements Routes {
                     "name must be 2 to 30 letters, digits, _, + or -, with one letter at least"));
   }
 
-  /** Members change what they added themselves, administrators everything. */
+  /**
+   * Checks that the caller may change the emoji. Members may change their own, and administrators
+   * any.
+   */
   private void requireLeave(Call call, EmojiName name) {
     if (call.person().admin()) {
       return;

@@ -13,12 +13,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The server's own emoji with their pictures. Each call is one transaction. */
+/** Custom emoji and their images. Each call is one transaction. */
 public final class EmojiStore {
 
-  // The server's own emoji on PostgreSQL, so that every backup has them.
+  // Stores custom emoji and their images in PostgreSQL, so that every backup includes them.
 
-  /** So many there can be. */
+  /** The maximum number of custom emoji. */
   public static final int MOST = 2_000;
 
   private static final Sql LIST = Sql.of("emoji", "list_emoji");
@@ -34,7 +34,7 @@ public final class EmojiStore {
     this.database = database;
   }
 
-  /** By name. */
+  /** Returns all custom emoji, ordered by name. */
   public List<Emoji> all() {
     return database.autocommit(
         "list emoji",
@@ -61,8 +61,8 @@ public final class EmojiStore {
   }
 
   /**
-   * Adds one, or gives it another picture; false when there are {@link #MOST} already. Where
-   * several are added at the same moment there may be a few more.
+   * Adds an emoji or replaces its image. Returns false if there are already {@link #MOST}.
+   * Concurrent calls can exceed the limit slightly.
    */
   public boolean put(Emoji emoji, Picture picture, Instant now) {
     return database.transact(
@@ -90,7 +90,7 @@ public final class EmojiStore {
     }
   }
 
-  /** One that is not there is as good as removed. */
+  /** Deletes an emoji, if it exists. */
   public void remove(EmojiName name) {
     database.autocommit(
         "remove an emoji",
@@ -117,8 +117,10 @@ public final class EmojiStore {
   }
 
   /**
-   * @param pictureId in the picture's address
-   * @param addedBy who may be gone
+   * A custom emoji.
+   *
+   * @param pictureId the ID in the image's URL
+   * @param addedBy the creator, who may have been deleted
    */
   public record Emoji(EmojiName name, String pictureId, UserId addedBy) {}
 

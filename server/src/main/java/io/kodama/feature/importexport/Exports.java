@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes what people said for other places, while the servers run or not. */
+/** Exports rooms and messages, whether or not the servers are running. */
 public final class Exports {
 
   private static final InstantSource CLOCK = InstantSource.system();
@@ -37,10 +37,12 @@ public final class Exports {
   private Exports() {}
 
   /**
-   * @param file that is not there yet
-   * @param rooms names or ids; none for all
-   * @param person a user name, for the rooms that they are in; null for everybody's
-   * @param progress told a line now and then
+   * Writes an export to a file.
+   *
+   * @param file the output file, which must not exist
+   * @param rooms room names or ids; empty for all rooms
+   * @param person a username that limits the export to that user's rooms, or null
+   * @param progress receives progress messages
    */
   public static Sum run(
       CoreStores stores,

@@ -22,15 +22,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Finds out what an export is by what stands in it; names of files say nothing. */
+/** Detects the format of an export from its content, not its file name. */
 final class ImportFiles {
 
-  /** How much of a text is looked at, in lines and in characters of each. */
+  /** Limits on the text inspected for detection: the number of lines, and characters per line. */
   private static final int MOST_LINES = 50;
 
   private static final int LONGEST_LINE = 10_000;
 
-  /** Of a list of people, in bytes. */
+  /** Maximum size of a user list, in bytes. */
   private static final long LARGEST_LIST = 10 << 20;
 
   private static final Set<String> USUAL_MANIFESTS = Set.of("kodama.jsonl", "import.jsonl");
@@ -38,8 +38,10 @@ final class ImportFiles {
   private ImportFiles() {}
 
   /**
-   * @param zone of times that have none
-   * @throws IOException with a sentence for people, also when it is nothing that can be brought
+   * Opens an export.
+   *
+   * @param zone the time zone of timestamps that specify none
+   * @throws IOException with a user-facing message, also if the format is not supported
    */
   static Source open(Path file, ZoneId zone) throws IOException {
     if (!Files.isRegularFile(file)) {
@@ -70,7 +72,7 @@ final class ImportFiles {
     }
   }
 
-  /** A manifest lies at the top of the zip. Any file below that is an attachment. */
+  /** A manifest is at the top level of the archive. Any file in a subdirectory is an attachment. */
   private static Source source(Path file, Archive archive) throws IOException {
     List<String> manifests = new ArrayList<>();
     for (String name : archive.names()) {

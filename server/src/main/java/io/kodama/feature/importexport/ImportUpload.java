@@ -11,10 +11,10 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
-/** An uploaded export in a temporary directory of its own. Closing deletes it. */
+/** An uploaded export in a dedicated temporary directory. Closing deletes it. */
 record ImportUpload(ScratchFolder folder, Path file) implements AutoCloseable {
 
-  /** Stays free, because the database may be on the same disk. */
+  /** Space that is kept free, because the database may be on the same disk. */
   static final long RESERVE_BYTES = 64L << 20;
 
   private static final int CHECK_EVERY_BYTES = 8 << 20;

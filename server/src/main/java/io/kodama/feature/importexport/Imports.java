@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Brings what people wrote in another chat, while the servers run or not. */
+/** Imports data from another chat system, whether or not the servers are running. */
 public final class Imports {
 
   private static final InstantSource CLOCK = InstantSource.system();
@@ -41,11 +41,13 @@ public final class Imports {
   private Imports() {}
 
   /**
+   * Runs an import.
+   *
    * @param file the export
-   * @param zone of times in it that have none
-   * @param people the list that says who is who; null for none
-   * @param isTrial whether everything is to stay as it is
-   * @param progress told a line now and then
+   * @param zone the time zone of timestamps that specify none
+   * @param people a user list that maps the export's users, or null
+   * @param isTrial whether this is a dry run that changes nothing
+   * @param progress receives progress messages
    */
   public static Report run(
       CoreStores stores,

@@ -36,14 +36,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What administrators bring from other chats, and members take along. */
+/** Imports from other chat systems, and exports of one room or the whole server. */
 public final class MoveRoutes implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(MoveRoutes.class);
   private static final String USUAL_ZONE = "Asia/Tokyo";
   private static final Duration RETRY = Duration.ofSeconds(30);
 
-  /** An import that says nothing for so long has lost its server. */
+  /** An import without a progress update for this long is considered abandoned. */
   private static final Duration SILENCE = Duration.ofMinutes(10);
 
   private final Moves moves;
@@ -80,7 +80,7 @@ public final class MoveRoutes implements Routes {
   }
 
   /**
-   * @param told how far it is, or why it failed
+   * @param told the progress, or the failure reason
    */
   record RunView(String importId, State state, String told, @JsonRawValue String report) {
     static RunView of(Run run) {
@@ -141,7 +141,7 @@ public final class MoveRoutes implements Routes {
   }
 
   /**
-   * @param url where a browser fetches it, once; told when it is made
+   * @param url the single-use download link; returned only on creation
    */
   record ExportView(
       String exportId,
@@ -178,7 +178,9 @@ public final class MoveRoutes implements Routes {
     return Answer.ok(ExportView.of(id, export(id), null));
   }
 
-  /** For a browser, which saves it as it comes and sends no token. */
+  /**
+   * Streams the export to a browser, which authenticates with the signed link instead of a token.
+   */
   private Answer takeAll(Call call) {
     long id = call.idInPath("export_id");
     String key = call.query().getOrDefault("key", "");

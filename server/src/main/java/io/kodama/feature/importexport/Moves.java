@@ -10,19 +10,19 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 
-/** Moving in from other chats, and taking along what was said here. */
+/** Imports data from other chat systems and exports rooms. */
 public interface Moves {
 
   /**
-   * Takes in an export, and begins to bring what is in it.
+   * Stores an uploaded export and starts importing it.
    *
-   * @param declaredBytes the announced size of the file, or -1
-   * @param name as the file is called
-   * @param isTrial whether everything is to stay as it is
-   * @param zone of times in it that have none
-   * @return by which {@link #found} tells how far it is
+   * @param declaredBytes the declared size of the file, or -1
+   * @param name the file name
+   * @param isTrial whether this is a dry run that changes nothing
+   * @param zone the time zone of timestamps that specify none
+   * @return the import id, for {@link #found}
    * @throws NoSpaceException if the file does not fit on the disk
-   * @throws IOException when the file cannot be kept for the moment
+   * @throws IOException if the file cannot be stored
    */
   long begin(InputStream file, long declaredBytes, String name, boolean isTrial, ZoneId zone)
       throws IOException;
@@ -34,31 +34,31 @@ public interface Moves {
 
   Optional<ImportStore.Run> found(long id);
 
-  /** How rooms can be written, as people ask for it. */
+  /** The export formats. */
   enum Kind {
     KODAMA,
     MATTERMOST,
     HTML
   }
 
-  /** Writes rooms into a zip. */
+  /** Writes rooms to a ZIP archive. */
   void write(OutputStream out, Kind kind, List<RoomId> rooms) throws IOException;
 
   /**
-   * All rooms, as they leave.
+   * The state of a full export.
    *
-   * @param kind how they are written
-   * @param wanted whether nobody has fetched them yet, which can be done once
-   * @param rooms that are written
-   * @param all rooms there are; 0 before it begins
-   * @param messages that are written
+   * @param kind the format
+   * @param wanted whether its single download is still available
+   * @param rooms the number of rooms written
+   * @param all the total number of rooms; 0 before the export starts
+   * @param messages the number of messages written
    */
   record Export(Kind kind, State state, boolean wanted, int rooms, int all, long messages) {}
 
   /**
-   * Gets ready to write all rooms, also those whose members alone can read them.
+   * Creates an export of all rooms, including private ones.
    *
-   * @return by which {@link #export} tells how far it is
+   * @return the export id, for {@link #export}
    */
   long prepare(Kind kind);
 
@@ -67,6 +67,6 @@ public interface Moves {
   /** Atomically claims the only download of an export. Returns false if it is already claimed. */
   boolean claim(long id);
 
-  /** Writes a claimed export into a zip while it is read. */
+  /** Streams a claimed export as a ZIP archive. */
   void writeAll(OutputStream out, long id, Export export) throws IOException;
 }

@@ -34,10 +34,10 @@ public final class PageMoves implements Moves {
   private static final InstantSource CLOCK = InstantSource.system();
   private static final Path SCRATCH = Path.of(System.getProperty("java.io.tmpdir"));
 
-  /** An export that says nothing for so long has lost its server, or nobody wanted it. */
+  /** An export without progress for this long has lost its server or was never downloaded. */
   private static final Duration SILENCE = Duration.ofHours(1);
 
-  /** Well below the ten minutes after which the API reports a silent import as failed. */
+  /** Well below the ten minutes after which the API reports a stale import as failed. */
   private static final Duration HEARTBEAT = Duration.ofSeconds(30);
 
   private final Config config;
@@ -148,7 +148,7 @@ public final class PageMoves implements Moves {
     }
   }
 
-  /** Notes how far an export is, once a second at most. */
+  /** Saves the progress of an export, at most once per second. */
   private final class Telling {
 
     private static final long PAUSE_NANOS = 1_000_000_000L;

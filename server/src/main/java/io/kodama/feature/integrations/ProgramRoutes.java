@@ -57,9 +57,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What members have programs do: commands of the bots in a room, and buttons below messages. The
- * program is asked while the caller waits; what it says goes to the caller, into the room, or into
- * the message.
+ * Runs slash commands and button presses. The integration is called while the caller waits. Its
+ * response is shown to the caller, posted to the room, or applied to the message.
  */
 public final class ProgramRoutes implements Routes {
 
@@ -110,7 +109,7 @@ public final class ProgramRoutes implements Routes {
   }
 
   /**
-   * @param userId of the bot
+   * @param userId the bot's user id
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record CommandView(
@@ -119,17 +118,17 @@ public final class ProgramRoutes implements Routes {
   record All(List<CommandView> commands) {}
 
   /**
-   * @param text what stood behind the name
+   * @param text the text after the command name
    */
   public record Wanted(@Nullable String name, @Nullable String text) {}
 
   /**
-   * @param text for the caller alone
+   * @param text shown only to the caller
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Told(@Nullable String text) {}
 
-  /** What a program is asked. */
+  /** The request sent to an integration. */
   record Question(String type, Instant timestamp, Object data) {}
 
   record Ran(
@@ -152,11 +151,11 @@ public final class ProgramRoutes implements Routes {
       String displayName) {}
 
   /**
-   * What it answers.
+   * An integration's response.
    *
-   * @param to of a command: {@code caller} or {@code room}
-   * @param buttons of a command: those of its message to the room
-   * @param message of a button: what its message is from now on
+   * @param to for a command, {@code caller} or {@code room}
+   * @param buttons for a command, the buttons of the message posted to the room
+   * @param message for a button, the new state of its message
    */
   record Said(
       @Nullable String text,
@@ -168,12 +167,12 @@ public final class ProgramRoutes implements Routes {
   }
 
   /**
-   * @param content null: as it is
-   * @param buttons null: none any more
+   * @param content null to keep the content
+   * @param buttons null to remove the buttons
    */
   record State(@Nullable String content, @Nullable List<@Nullable ButtonFields> buttons) {}
 
-  /** Of two bots with one name for theirs, the first is meant. */
+  /** Lists the room's commands. If two bots use the same command name, the first one wins. */
   private Answer commands(Call call) {
     RoomId room = call.roomInPath();
     access.member(room, call.userId());
@@ -308,7 +307,7 @@ public final class ProgramRoutes implements Routes {
     }
   }
 
-  /** A room in which people write. */
+  /** Returns the room unless it is archived. */
   private static Room open(Membership place) {
     if (place.room().archived()) {
       throw Problem.notAllowed(Reason.ARCHIVED.text());
@@ -346,7 +345,7 @@ public final class ProgramRoutes implements Routes {
     }
   }
 
-  /** What is wrong with an answer is the program's fault, not the caller's. */
+  /** Reports an invalid response as a failure of the integration, not of the caller. */
   private static Problem ofProgram(Problem problem) {
     return switch (problem.code()) {
       case INVALID, TOO_LARGE, NOT_ALLOWED -> failed("of its answer: " + problem.detail());

@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Invitations: a code that lets people make an account or join rooms. Only its hash is kept.
- * Thread-safe; blocks.
+ * Manages invitations: codes with which users can register or join rooms. Only their hashes are
+ * stored. Thread-safe and blocking.
  */
 public final class Invitations {
 
@@ -34,11 +34,11 @@ public final class Invitations {
   }
 
   /**
-   * Makes one; its code is in the answer and nowhere else. Nothing when the user has {@link
-   * InviteStore#MOST}.
+   * Creates an invitation. Its code is returned only here. Returns empty if the user already has
+   * {@link InviteStore#MOST}.
    *
-   * @param rooms to which the user may add members
-   * @param uses null for any number
+   * @param rooms rooms to which the user may add members
+   * @param uses null for unlimited
    */
   public Optional<Made> make(
       UserId user, List<RoomId> rooms, @Nullable Integer uses, Duration lifetime, Actor by) {
@@ -60,7 +60,10 @@ public final class Invitations {
     return new Invite(ids.getAsLong(), user, rooms, 1, now, now.plus(lifetime), email, null);
   }
 
-  /** A new code for one that is to be sent; nothing when it is not good any more. */
+  /**
+   * Generates a new code for an email invitation. Returns empty if the invitation is no longer
+   * valid.
+   */
   public Optional<Addressed> address(long id) {
     String code = secrets.newCode();
     return store
@@ -69,7 +72,7 @@ public final class Invitations {
   }
 
   /**
-   * @param of null for everybody's
+   * @param of the inviter, or null for all inviters
    */
   public List<Invite> list(@Nullable UserId of) {
     return store.list(of, clock.instant());
@@ -84,16 +87,18 @@ public final class Invitations {
   }
 
   /**
-   * @param of null for anybody's
+   * Revokes an invitation.
+   *
+   * @param of the required inviter, or null for any
    */
   public boolean end(long id, @Nullable UserId of, Actor by) {
     return store.end(id, of, by, clock.instant());
   }
 
-  /** Whom an invitation is for, with its code. */
+  /** The recipient of an invitation, with its code. */
   public record Addressed(Addressee addressee, String code) {
 
-    /** Without the code. */
+    /** Omits the code. */
     @Override
     public String toString() {
       return "Addressed[" + addressee.email() + "]";
@@ -103,7 +108,7 @@ public final class Invitations {
   /** A new invitation with its code. */
   public record Made(Invite invite, String code) {
 
-    /** Without the code. */
+    /** Omits the code. */
     @Override
     public String toString() {
       return "Made[" + invite.id() + "]";

@@ -25,7 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Inviting people to the server and into rooms. */
+/** Manages invitations to the server and to rooms. */
 public final class InviteRoutes implements Routes {
 
   private static final int MOST_USES = 10_000;
@@ -59,9 +59,10 @@ public final class InviteRoutes implements Routes {
       @Nullable List<@Nullable String> roomIds, @Nullable Long expiresIn, @Nullable Long uses) {}
 
   /**
-   * @param name the server's
-   * @param invitedBy the server itself where somebody asked for an account
-   * @param asked whether they did
+   * @param name the server's name
+   * @param invitedBy the inviter's name, or the server's name if the recipient requested the
+   *     invitation
+   * @param asked whether the recipient requested it
    */
   record Look(
       String name,
@@ -97,7 +98,9 @@ public final class InviteRoutes implements Routes {
                 .toList()));
   }
 
-  /** An administrator looks after everybody's. */
+  /**
+   * Returns the inviter to filter by, or null for an administrator, who manages all invitations.
+   */
   private static @Nullable UserId whose(Call call) {
     return call.person().admin() ? null : call.userId();
   }

@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Invitations, known by the hash of their code. Each changing call is one transaction. */
+/** Invitations, identified by the hash of their code. Each write is one transaction. */
 public final class InviteStore {
 
-  /** Most invitations of a user that are good at a time. */
+  /** The maximum number of active invitations per user. */
   public static final int MOST = 1_000;
 
   private static final Sql INSERT = Sql.of("invites", "insert_invite");
@@ -36,7 +36,7 @@ public final class InviteStore {
     this.database = database;
   }
 
-  /** Keeps a new invitation; false when its user has {@link #MOST}. */
+  /** Stores a new invitation. Returns false if its user already has {@link #MOST}. */
   public boolean add(Invite invite, TokenHash code, Actor by) {
     return database.transact(
         "add invitation",
@@ -70,9 +70,9 @@ public final class InviteStore {
   }
 
   /**
-   * Invitations that are good, the newest first; {@link #MOST} at most.
+   * Returns up to {@link #MOST} active invitations, newest first.
    *
-   * @param of whose they are; null for everybody's
+   * @param of the inviter; null for all
    */
   public List<Invite> list(@Nullable UserId of, Instant now) {
     return database.autocommit(
@@ -100,7 +100,9 @@ public final class InviteStore {
         row.getString(8));
   }
 
-  /** Gives an invitation that goes by e-mail another code; nothing when it is not good any more. */
+  /**
+   * Replaces the code of an email invitation. Returns empty if the invitation is no longer valid.
+   */
   public Optional<Addressee> renew(long id, TokenHash code, Instant now) {
     return database.autocommit(
         "renew an invitation's code",
@@ -136,8 +138,8 @@ public final class InviteStore {
   }
 
   /**
-   * Has a user join its rooms. That costs a use, unless there is nothing to join or the user has
-   * used it before.
+   * Adds a user to the invitation's rooms. This consumes one use, unless there is no room to join
+   * or the user has used the invitation before.
    */
   public Acceptance accept(TokenHash code, UserId user, Instant now) {
     return database.transact(
@@ -163,9 +165,9 @@ public final class InviteStore {
   }
 
   /**
-   * Ends an invitation; false when there is none like it.
+   * Revokes an invitation. Returns false if it does not exist.
    *
-   * @param of whose it has to be; null for anybody's
+   * @param of the required inviter; null for any
    */
   public boolean end(long id, @Nullable UserId of, Actor by, Instant now) {
     return database.transact(
@@ -186,10 +188,12 @@ public final class InviteStore {
   }
 
   /**
-   * @param userId who invites
-   * @param usesLeft null for any number
-   * @param email whom it goes to, and who comes by it then has; null for one that is handed on
-   * @param undeliverable why it did not arrive, as far as that is known
+   * An invitation.
+   *
+   * @param userId the inviter
+   * @param usesLeft null for unlimited
+   * @param email the recipient's address, which the new account receives; null for a shareable link
+   * @param undeliverable the reason why delivery failed, if known
    */
   public record Invite(
       long id,
@@ -202,28 +206,34 @@ public final class InviteStore {
       @Nullable String undeliverable) {}
 
   /**
-   * @param invitedBy a display name; null for who asked for it themselves
+   * The recipient of an email invitation.
+   *
+   * @param invitedBy the inviter's display name; null for self-registration
    */
   public record Addressee(String email, @Nullable String invitedBy, Instant expiresAt) {}
 
   /**
-   * @param invitedBy a display name; null for who asked for it themselves
-   * @param rooms those to which the inviter may still add members
+   * The details that an invited user sees.
+   *
+   * @param invitedBy the inviter's display name; null for self-registration
+   * @param rooms the rooms to which the inviter may still add members
    */
   public record Invitation(
       @Nullable String invitedBy, List<InvitedRoom> rooms, Instant expiresAt) {}
 
   public record InvitedRoom(RoomId roomId, @Nullable String name) {}
 
-  /** What came of {@link #accept}. */
+  /** The result of {@link #accept}. */
   public sealed interface Acceptance {
 
     /**
-     * @param joined the rooms that the user was not in before
+     * The invitation was accepted.
+     *
+     * @param joined the rooms of which the user was not a member before
      */
     record Accepted(List<RoomId> joined) implements Acceptance {}
 
-    /** There is no such invitation, or not any more. */
+    /** The invitation does not exist or is no longer valid. */
     record Invalid() implements Acceptance {}
   }
 }

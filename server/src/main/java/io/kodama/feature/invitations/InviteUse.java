@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** An invitation that has not expired and whose issuer was not revoked, on a connection. */
+/**
+ * Redeems an invitation that is unexpired and whose issuer's credential is not revoked. Bound to
+ * one connection.
+ */
 public final class InviteUse {
 
   private static final Sql FIND = Sql.of("invites", "find_invite");
@@ -65,7 +68,10 @@ public final class InviteUse {
     return find(connection, FIND, code, now);
   }
 
-  /** The same for who uses it: the transaction holds its row, so that uses are counted. */
+  /**
+   * Finds an invitation and locks its row until the transaction ends, so that uses are counted
+   * correctly.
+   */
   public static Optional<InviteUse> lock(Connection connection, TokenHash code, Instant now)
       throws SQLException {
     return find(connection, LOCK, code, now);
@@ -89,7 +95,7 @@ public final class InviteUse {
     return row.id();
   }
 
-  /** Null for who asked for it themselves. */
+  /** Returns the inviter's display name, or null for self-registration. */
   @Nullable String invitedBy() {
     return row.invitedBy();
   }
@@ -98,15 +104,15 @@ public final class InviteUse {
     return row.expiresAt();
   }
 
-  /** Whom it was sent to: only they have read its code. */
+  /** Returns the address that the invitation was sent to. Only that recipient has seen the code. */
   public @Nullable String email() {
     return row.email();
   }
 
   /**
-   * Whether it lets another person register.
+   * Returns whether the invitation allows another registration.
    *
-   * @param adminsOnly whether only administrators may invite now; this does not apply to the
+   * @param adminsOnly whether only administrators may currently invite; this does not apply to the
    *     operator's invitations and those of earlier releases, which have no issuer
    */
   public boolean admits(boolean adminsOnly) {
@@ -126,7 +132,7 @@ public final class InviteUse {
     }
   }
 
-  /** Those to which the inviter may still add members. */
+  /** Returns the rooms to which the inviter may still add members. */
   List<InvitedRoom> rooms() throws SQLException {
     try (Query statement = ROOMS.on(connection)) {
       statement.set("code_id", row.id());
@@ -134,7 +140,7 @@ public final class InviteUse {
     }
   }
 
-  /** Has the user join; returns the rooms that the user was not in. */
+  /** Adds the user to the rooms. Returns those of which the user was not a member before. */
   public List<RoomId> join(UserId user, Instant now) throws SQLException {
     List<RoomId> joined = new ArrayList<>();
     for (InvitedRoom room : rooms()) {
@@ -147,7 +153,7 @@ public final class InviteUse {
     return joined;
   }
 
-  /** Counts one use. */
+  /** Records one use. */
   public void count(UserId user) throws SQLException {
     try (Query statement = USE.on(connection)) {
       statement.set("code_id", row.id());

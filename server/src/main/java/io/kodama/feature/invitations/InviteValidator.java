@@ -40,7 +40,9 @@ public final class InviteValidator {
         within(expiresIn, "expires_in", LONGEST.toSeconds(), USUAL.toSeconds()));
   }
 
-  /** Rooms to which the caller may invite, who may invite at all. */
+  /**
+   * Parses room ids and checks that the caller may invite users, both in general and to each room.
+   */
   public List<RoomId> rooms(@Nullable List<@Nullable String> ids, Call call) {
     List<RoomId> rooms = parsed(ids);
     if (rules.now().invites() == Circle.ADMINS && !call.person().admin()) {

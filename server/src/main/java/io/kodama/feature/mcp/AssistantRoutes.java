@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The assistants that people let in, and the address at which these ask. */
+/** Manages the MCP clients that users have authorized, and serves the MCP endpoint. */
 public final class AssistantRoutes implements Routes {
 
   static final String PATH = "/mcp";
@@ -38,7 +38,7 @@ public final class AssistantRoutes implements Routes {
   private final Links links;
   private final AssistantTools tools;
 
-  /** Made when somebody asks: most servers have no assistants. */
+  /** Created lazily, because most servers have no MCP clients. */
   private @Nullable Door door;
 
   public AssistantRoutes(Assistants assistants, AssistantTools tools, Links links) {
@@ -59,8 +59,8 @@ public final class AssistantRoutes implements Routes {
   public record Wanted(@Nullable String name) {}
 
   /**
-   * @param token told once, with the address where it is good
-   * @param usedAt to the hour
+   * @param token returned only on creation, together with the URL at which it is valid
+   * @param usedAt accurate to the hour
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record AssistantView(

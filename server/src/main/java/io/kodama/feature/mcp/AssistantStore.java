@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What people let their assistants in with. Any thread; blocks. */
+/** The access tokens that users create for MCP clients. Thread-safe; calls block. */
 public final class AssistantStore {
 
-  /** Most of a person. */
+  /** The maximum number of tokens per user. */
   public static final int MOST = 20;
 
   private static final Sql INSERT = Sql.of("assistants", "insert_assistant");
@@ -35,7 +35,7 @@ public final class AssistantStore {
     this.database = database;
   }
 
-  /** Keeps a new one; false when its person has {@link #MOST}. */
+  /** Stores a new token. Returns false if the user already has {@link #MOST}. */
   public boolean add(Assistant assistant, TokenHash token, Actor by) {
     return database.transact(
         "let an assistant in",
@@ -70,7 +70,7 @@ public final class AssistantStore {
         });
   }
 
-  /** Whose it is; nothing when they may not sign in any more. */
+  /** Finds a token by its hash. Returns empty if its user may no longer sign in. */
   public Optional<Assistant> find(TokenHash token) {
     return database.autocommit(
         "find an assistant",
@@ -93,7 +93,7 @@ public final class AssistantStore {
         SqlValues.instantOrNull(row, 7));
   }
 
-  /** Notes when it was used last. */
+  /** Records the time of last use. */
   public void use(long id, Instant now) {
     database.transact(
         "note the use of an assistant",
@@ -106,7 +106,7 @@ public final class AssistantStore {
         });
   }
 
-  /** Ends one; false when the person has none like it. */
+  /** Revokes a token. Returns false if the user has no such token. */
   public boolean remove(long id, UserId user, Actor by, Instant now) {
     return database.transact(
         "shut an assistant out",
@@ -124,7 +124,9 @@ public final class AssistantStore {
   }
 
   /**
-   * @param usedAt to the hour; null for never
+   * An MCP token without its secret.
+   *
+   * @param usedAt the last use, accurate to the hour; null if never used
    * @param issuer the administrators and API key behind the credential that created it
    * @param expiresAt null if it does not expire
    */

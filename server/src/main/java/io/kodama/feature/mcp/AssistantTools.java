@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * What an assistant can do for a person: calls of this API in their name, so that it may what they
- * may, and nothing else.
+ * The MCP tools. Each calls the HTTP API on behalf of the user, so an MCP client has no permissions
+ * beyond the user's.
  */
 public final class AssistantTools {
 
@@ -143,7 +143,7 @@ public final class AssistantTools {
     return Map.of("type", "integer", "description", description);
   }
 
-  /** Has the API answer as if the person had asked. */
+  /** Invokes an endpoint on behalf of the user. */
   private Tool.Result call(
       Object caller, String method, String path, Map<String, Object> arguments) {
     Call asked = (Call) caller;

@@ -15,8 +15,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The assistants that people let in, each with a token of its own that can be withdrawn. It opens
- * nothing but the assistants' door; only its hash is kept. Thread-safe; blocks.
+ * Manages the MCP clients that users have authorized. Each has a separate, revocable token that is
+ * valid only for the MCP endpoint. Only its hash is stored. Thread-safe and blocking.
  */
 public final class Assistants {
 
@@ -38,17 +38,18 @@ public final class Assistants {
   }
 
   /**
-   * A new one.
+   * A new MCP client.
    *
-   * @param token told this once
+   * @param token returned only once
    */
   public record Added(Assistant assistant, String token) {}
 
   /**
-   * Creates a token that ends with the administrator or API key behind the actor's credential.
+   * Creates a token that is revoked with the administrator or API key behind the actor's
+   * credential.
    *
    * @param expiresAt null if it does not expire
-   * @return nothing if the user already has {@link AssistantStore#MOST}
+   * @return empty if the user already has {@link AssistantStore#MOST}
    */
   public Optional<Added> add(UserId user, String name, @Nullable Instant expiresAt, Actor actor) {
     for (Assistant old : store.list(user)) {
@@ -79,7 +80,7 @@ public final class Assistants {
     return store.remove(id, user, actor, clock.instant());
   }
 
-  /** In whose name somebody asks who has this token. */
+  /** Returns the user on whose behalf the token acts. */
   public Optional<UserId> verify(String token) {
     if (!token.startsWith(PREFIX)) {
       return Optional.empty();

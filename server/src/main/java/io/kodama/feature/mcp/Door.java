@@ -13,22 +13,22 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One address for all assistants. Since July 2026 each request says everything itself; those who
- * speak an earlier revision introduce themselves first, and nothing is remembered of it. Each
- * request is answered at once, with JSON. Thread-safe; blocks.
+ * The single endpoint for all MCP clients. Since the July 2026 revision, each request is
+ * self-contained. Clients of earlier revisions send an initialization request first, of which no
+ * state is kept. Each request receives an immediate JSON response. Thread-safe; blocks.
  */
 public final class Door {
 
   static final String CALLER = "caller";
 
-  /** The first revision in which requests stand alone. */
+  /** The first protocol revision with stateless requests. */
   static final String ALONE = "2026-07-28";
 
   static final String VERSION = "MCP-Protocol-Version";
 
   private static final String DISCOVERY = "server/discover";
 
-  /** Arguments are checked by what the tools call. */
+  /** Accepts any arguments. The code that the tools call validates them. */
   static final JsonSchemaValidator ANYTHING =
       (schema, content) -> JsonSchemaValidator.ValidationResponse.asValid("");
 
@@ -37,7 +37,7 @@ public final class Door {
   private final Introduced introduced;
 
   /**
-   * @param version of this server
+   * @param version the version of this server
    */
   public Door(String version, String instructions, List<Tool> tools) {
     standalone = new Standalone(json, version, instructions, tools);
@@ -45,7 +45,7 @@ public final class Door {
   }
 
   /**
-   * @param body null for none
+   * @param body null if the response has no body
    */
   public record Reply(int status, @Nullable String body) {
 
@@ -53,7 +53,7 @@ public final class Door {
   }
 
   /**
-   * @param caller whom the tools are told
+   * @param caller passed to the tools
    */
   public Reply answer(Object caller, String body, UnaryOperator<@Nullable String> headers) {
     Envelope envelope = Envelope.parse(body);

@@ -21,7 +21,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
-/** Revisions up to November 2025, without sessions. */
+/** Handles protocol revisions up to November 2025, without sessions. */
 final class Introduced {
 
   private static final Map<String, Class<?>> REQUIRED_PARAMS =
@@ -64,7 +64,9 @@ final class Introduced {
     this.handler = Objects.requireNonNull(wire.handler);
   }
 
-  /** Takes the server's handler, and gives it what comes over HTTP. */
+  /**
+   * A transport that only captures the server's handler, so that HTTP requests can be passed to it.
+   */
   private static final class Wire implements McpStatelessServerTransport {
 
     private @Nullable McpStatelessServerHandler handler;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The headers that repeat what the body says. */
+/** Exposes the MCP headers that duplicate fields of the request body. */
 final class Mirror implements HeaderAccessor {
 
   private static final List<String> NAMES = List.of("Mcp-Method", "Mcp-Name", Door.VERSION);

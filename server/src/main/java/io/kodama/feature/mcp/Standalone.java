@@ -33,14 +33,14 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The revision of July 2026, in which each request stands alone. */
+/** Handles the July 2026 protocol revision, in which requests are stateless. */
 final class Standalone {
 
   private static final String META_VERSION = "io.modelcontextprotocol/protocolVersion";
   private static final int MISMATCH = -32020;
   private static final int KEY_BYTES = 32;
 
-  /** What HTTP says where the protocol asks for more than 200. */
+  /** The HTTP status for JSON-RPC error codes that require a status other than 200. */
   private static final Map<Integer, Integer> STATUSES =
       Map.of(-32700, 400, -32600, 400, -32601, 404, MISMATCH, 400, -32021, 400, -32022, 400);
 
@@ -65,14 +65,17 @@ final class Standalone {
             .build();
   }
 
-  /** For what tools would remember between two requests; ours remember nothing. */
+  /**
+   * Returns a key for signing request state. The library needs one, although the tools keep no
+   * state.
+   */
   private static byte[] key() {
     byte[] key = new byte[KEY_BYTES];
     new SecureRandom().nextBytes(key);
     return key;
   }
 
-  /** The tools, which are the same for everybody. */
+  /** The tools, which are the same for all callers. */
   private static final class Shelf implements McpSyncToolRepository {
 
     private final Map<String, McpSyncTool> tools = new LinkedHashMap<>();
@@ -150,7 +153,10 @@ final class Standalone {
     return Map.of(McpHeaders.TRANSPORT_CONTEXT_KEY, McpHeaderDecoder.headers(new Mirror(headers)));
   }
 
-  /** What stands in the headers again, so that proxies need not read the body, is the same. */
+  /**
+   * Checks that the headers that duplicate the body, for the benefit of proxies, match it. Returns
+   * the mismatch or null.
+   */
   private static @Nullable String flaw(
       JSONRPCRequest request, UnaryOperator<@Nullable String> headers) {
     Map<?, ?> params = request.params() instanceof Map<?, ?> map ? map : Map.of();

@@ -4,10 +4,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that an assistant can do.
+ * A tool that an MCP client can call.
  *
  * @param input the JSON Schema of its arguments
- * @param isReading whether everything stays as it is
+ * @param isReading whether the tool is read-only
  */
 public record Tool(
     String name,
@@ -21,18 +21,18 @@ public record Tool(
     return work.run(caller, arguments == null ? Map.of() : arguments);
   }
 
-  /** Does it; may block. */
+  /** The implementation of a tool. May block. */
   @FunctionalInterface
   public interface Work {
 
     /**
-     * @param caller whatever the door was given
+     * @param caller the object passed to {@link Door#answer}
      */
     Result run(Object caller, Map<String, Object> arguments);
   }
 
   /**
-   * @param text for the assistant to read, JSON mostly
+   * @param text the output for the MCP client, usually JSON
    */
   public record Result(String text, boolean isFailure) {}
 }

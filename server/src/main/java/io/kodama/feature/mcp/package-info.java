@@ -1,6 +1,5 @@
 /**
- * Around the API: how assistants speak, the Model Context Protocol. What they may do comes from
- * elsewhere.
+ * The Model Context Protocol (MCP) layer of the API. The tools themselves are defined elsewhere.
  */
 @NullMarked
 package io.kodama.feature.mcp;

@@ -6,7 +6,9 @@ import io.kodama.model.Message;
 import io.kodama.model.UserId;
 import java.util.Collection;
 
-/** Whom messages are for in particular: who is named in them, and who follows their thread. */
+/**
+ * The users that messages specifically address: those mentioned, and those who follow the thread.
+ */
 record Addressed(Named named, Followed followed) {
 
   static Addressed in(Collection<Message> messages, NoticeStore store) {

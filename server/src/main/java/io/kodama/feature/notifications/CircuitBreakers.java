@@ -10,9 +10,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the hosts of push services fare: who failed several times in a row is left alone for a while,
- * longer each time, and then tried with one notification; and no host has more than some requests
- * at once. Browsers name their hosts, so only the thousand used last are remembered. Thread-safe.
+ * A circuit breaker and a concurrency limit for each push service host. After several consecutive
+ * failures, a host is not contacted for an increasing time and is then probed with one
+ * notification. Browsers choose the hosts, so only the 1,000 most recently used are tracked.
+ * Thread-safe.
  */
 final class CircuitBreakers {
 
@@ -25,7 +26,7 @@ final class CircuitBreakers {
   private final LongSupplier nanoClock;
   private final RandomGenerator random;
 
-  @SuppressWarnings("serial") // never written
+  @SuppressWarnings("serial") // never serialized
   private final Map<String, Host> breakers =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
@@ -35,7 +36,7 @@ final class CircuitBreakers {
       };
 
   /**
-   * @param nanoClock {@link System#nanoTime}, or a test's
+   * @param nanoClock {@link System#nanoTime}, or a test clock
    */
   CircuitBreakers(LongSupplier nanoClock, RandomGenerator random) {
     this.nanoClock = nanoClock;
@@ -46,7 +47,7 @@ final class CircuitBreakers {
     return breakers.computeIfAbsent(name, _ -> new Host());
   }
 
-  /** One of them. */
+  /** The circuit breaker of one host. */
   final class Host {
 
     private final Semaphore requests = new Semaphore(REQUESTS);
@@ -54,7 +55,7 @@ final class CircuitBreakers {
     private long closedUntil;
     private boolean trying;
 
-    /** How long to leave it alone; zero when it may be asked now. */
+    /** Returns how long the circuit stays open, or zero if a request may be sent now. */
     synchronized Duration rest() {
       if (failures < FAILURES) {
         return Duration.ZERO;

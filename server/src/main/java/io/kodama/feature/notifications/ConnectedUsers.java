@@ -12,13 +12,16 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Who has a device that may show a message by itself. */
+/** The users with a connected device, which may show a message without a push notification. */
 record ConnectedUsers(Set<UserId> users) {
 
   private static final Logger LOG = LoggerFactory.getLogger(ConnectedUsers.class);
   private static final long PATIENCE_MILLIS = 3_000;
 
-  /** Without an answer all of them: then everybody is given the time to show it. */
+  /**
+   * Returns the connected users. If presence is unavailable, all count as connected, so every
+   * user's devices get time to show the message.
+   */
   static ConnectedUsers among(Set<UserId> users, Presence presence) throws InterruptedException {
     if (users.isEmpty()) {
       return new ConnectedUsers(Set.of());

@@ -10,15 +10,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Asks services, those that are well; says when to ask again. Thread-safe; blocks. */
+/**
+ * Calls push services, subject to circuit breakers and per-device backoff, and computes retry
+ * delays. Thread-safe; blocks.
+ */
 final class Courier {
 
-  /** Unless a service wants even the first wait to be longer. */
+  /** Caps the backoff, unless the initial delay for a service is already longer. */
   private static final Duration LONGEST_RETRY = Duration.ofMinutes(7);
 
   private static final int MOST_DOUBLINGS = 10;
 
-  /** How long to wait for one of a host's places, all of which are taken. */
+  /** How long to wait for a permit when a host is at its concurrency limit. */
   private static final Duration PLACE_WAIT = Duration.ofSeconds(2);
 
   private final CircuitBreakers breakers;
@@ -31,17 +34,20 @@ final class Courier {
     this.random = random;
   }
 
-  /** What came of it. */
+  /** The result of a delivery attempt. */
   sealed interface Answer {
 
     record Said(PushOutcome outcome) implements Answer {}
 
-    /** The host or the device is left alone, or the host has enough to do. */
+    /**
+     * No request was sent, because the host or device is in backoff or the host is at its
+     * concurrency limit.
+     */
     record NotAsked(Duration rest) implements Answer {}
   }
 
   /**
-   * @param asked called right before the service is
+   * @param asked called immediately before the request is sent
    */
   Answer carry(PushService service, Subscription device, Notification notification, Runnable asked)
       throws InterruptedException {
@@ -74,10 +80,10 @@ final class Courier {
   }
 
   /**
-   * How long to wait after a failure: twice as long each time, up to half as long again at random,
-   * and never shorter than the service asked for.
+   * Returns the delay after a failure. It doubles with each attempt, adds up to 50% jitter, and is
+   * never shorter than the service requested.
    *
-   * @param first the shortest wait after the first failure
+   * @param first the minimum delay after the first failure
    */
   Duration retry(int attempts, Duration first, @Nullable Duration retryAfter) {
     long doubled = first.toMillis() << Math.min(attempts, MOST_DOUBLINGS);
@@ -86,7 +92,7 @@ final class Courier {
     return retryAfter == null || retryAfter.compareTo(own) < 0 ? own : jittered(retryAfter);
   }
 
-  /** A tenth longer at most, so that not all come at once. */
+  /** Adds up to 10% jitter to spread out retries. */
   private Duration jittered(Duration wait) {
     return wait.plusMillis(random.nextLong(wait.toMillis() / 10 + 1));
   }

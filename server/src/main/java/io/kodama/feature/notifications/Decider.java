@@ -34,23 +34,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides who is to hear of what was written, for many rooms at once and for large rooms a few
- * thousand devices at a time. One thread; blocks.
+ * Decides which devices to notify of new messages. Rooms are processed in batches, and large rooms
+ * a few thousand devices at a time. Not thread-safe; blocks.
  *
- * <p>That a room is decided is written last. Who dies before leaves it to others, who decide again
- * what was decided, which changes nothing.
+ * <p>A room's checkpoint is written last. If the process dies before that, another one repeats the
+ * decisions, which is idempotent.
  */
 public final class Decider {
 
-  /** Rooms that are decided together. */
+  /** Rooms per batch. */
   private static final int ROOMS = 500;
 
   private static final int DEVICES = 2_000;
 
-  /** Of more new messages than these in one room within seconds, only the newest are looked at. */
+  /** If a room receives more messages than this within seconds, only the newest are considered. */
   private static final int MESSAGES = 200;
 
-  /** Longer than it takes to decide about the largest room. */
+  /** Longer than it takes to process the largest room. */
   private static final Duration TAKEN = Duration.ofMinutes(1);
 
   private final Follower follower;
@@ -87,11 +87,11 @@ public final class Decider {
   }
 
   /**
-   * What is new in a room, newest first.
+   * The new messages of a room, newest first.
    *
-   * @param ripe what live devices have had their time for
-   * @param fresh what they still have time for
-   * @param addressed whom the messages of all these rooms are for in particular
+   * @param ripe messages whose grace period for connected devices has elapsed
+   * @param fresh messages that are still within the grace period
+   * @param addressed the addressees of the messages of all rooms in the batch
    */
   private record News(Look look, List<Message> ripe, List<Message> fresh, Addressed addressed) {
 
@@ -100,7 +100,10 @@ public final class Decider {
     }
   }
 
-  /** Decides about all that is new for those without a live device, and for others in time. */
+  /**
+   * Processes new messages: immediately for users without a connected device, and after the grace
+   * period for the others.
+   */
   void decide() throws InterruptedException {
     List<Behind> behind = follower.behind();
     left = behind.stream().mapToLong(Behind::left).sum();
@@ -121,7 +124,7 @@ public final class Decider {
     Map<RoomId, Long> decided = new HashMap<>();
     ours.forEach(look -> decided.put(look.roomId(), look.lastSeq()));
     List<Candidate> page = store.candidates(taken, null, now, DEVICES);
-    // Most rooms of most chats have nobody to notify: their messages need not be read.
+    // Most rooms have no device to notify, so their messages need not be read.
     Map<RoomId, News> news = page.isEmpty() ? Map.of() : news(ours);
     while (page.size() == DEVICES) {
       store.put(notices(page, news, decided, now.minus(expiry)));
@@ -142,7 +145,7 @@ public final class Decider {
         .toList();
   }
 
-  /** With each room as far as its changes were known. */
+  /** Returns each room's new checkpoint, including the revision that was observed. */
   private static Map<RoomId, RoomHead> places(List<Look> looks, Map<RoomId, Long> decided) {
     Map<RoomId, RoomHead> places = new HashMap<>();
     for (Look look : looks) {
@@ -176,7 +179,8 @@ public final class Decider {
   }
 
   /**
-   * @param decided is set back for rooms in which somebody's live device has time left
+   * @param decided is moved back for rooms in which a connected device is still within its grace
+   *     period
    */
   private List<Notice> notices(
       List<Candidate> devices,
@@ -220,7 +224,7 @@ public final class Decider {
     return notices;
   }
 
-  /** Members of rooms in which not everything is ripe. */
+  /** Returns the members of rooms that have messages within the grace period. */
   private static Set<UserId> offeredTime(List<Candidate> devices, Map<RoomId, News> rooms) {
     return devices.stream()
         .filter(device -> !Objects.requireNonNull(rooms.get(device.roomId())).fresh().isEmpty())

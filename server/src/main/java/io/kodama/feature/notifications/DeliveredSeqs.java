@@ -15,13 +15,16 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Up to which message people have rooms on some device, as far as is known. */
+/** The newest sequence number known to have been delivered to any device, per room and user. */
 record DeliveredSeqs(Map<RoomId, Map<UserId, Long>> shown) {
 
   private static final Logger LOG = LoggerFactory.getLogger(DeliveredSeqs.class);
   private static final long PATIENCE_MILLIS = 3_000;
 
-  /** Without an answer nothing is known: rather one notification too many than one too few. */
+  /**
+   * Reads the delivery receipts. If they are unavailable, nothing counts as delivered: a redundant
+   * notification is better than a missing one.
+   */
   static DeliveredSeqs read(DeliveryReceipts receipts, Map<RoomId, Set<UserId>> members)
       throws InterruptedException {
     if (members.isEmpty()) {
@@ -52,7 +55,10 @@ record DeliveredSeqs(Map<RoomId, Map<UserId, Long>> shown) {
     }
   }
 
-  /** What somebody has read, or some device has shown. */
+  /**
+   * Returns the newest sequence number that the user has read or that one of the user's devices has
+   * shown.
+   */
   long upTo(RoomId room, UserId user, Member member) {
     return Math.max(member.readSeq(), shown.getOrDefault(room, Map.of()).getOrDefault(user, 0L));
   }

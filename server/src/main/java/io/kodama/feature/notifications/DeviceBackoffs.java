@@ -8,13 +8,14 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * What services said of single devices and would say again: they are not asked about these for a
- * while, as too many questions in vain make them slow for everybody. Kept in memory, so that a
- * mended setting, which needs a restart, is tried at once. Thread-safe.
+ * Caches device-specific failures that a push service would repeat. The service is not called for
+ * those devices for a while, because too many futile requests make it throttle all notifications.
+ * The cache is in memory, so a corrected setting, which requires a restart, takes effect
+ * immediately. Thread-safe.
  */
 final class DeviceBackoffs {
 
-  /** Those that were asked for last; who is forgotten is asked about once more. */
+  /** The most recently used devices are kept. An evicted device costs one more request. */
   private static final int REMEMBERED = 5_000;
 
   private static final Duration FOREIGN = Duration.ofMinutes(10);
@@ -23,7 +24,7 @@ final class DeviceBackoffs {
 
   private final LongSupplier nanoClock;
 
-  @SuppressWarnings("serial") // never written
+  @SuppressWarnings("serial") // never serialized
   private final Map<String, Backoff> backoffs =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
@@ -33,13 +34,13 @@ final class DeviceBackoffs {
       };
 
   /**
-   * @param nanoClock {@link System#nanoTime}, or a test's
+   * @param nanoClock {@link System#nanoTime}, or a test clock
    */
   DeviceBackoffs(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
   }
 
-  /** What there is to say without asking; empty when the service is to be asked. */
+  /** Returns the cached result, or empty if the service should be called. */
   synchronized Optional<Courier.Answer> about(String device) {
     Backoff backoff = backoffs.get(device);
     if (backoff == null) {
@@ -56,7 +57,7 @@ final class DeviceBackoffs {
             : new Courier.Answer.Said(backoff.outcome()));
   }
 
-  /** Takes note of an answer, if it holds for longer than one notification. */
+  /** Records an outcome if it applies beyond a single notification. */
   void note(String device, PushOutcome outcome) {
     switch (outcome) {
       case PushOutcome.TooMany tooMany -> note(device, outcome, tooMany.rest());

@@ -26,10 +26,10 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** A user's devices, and where notifications reach them. */
+/** Lists a user's devices and manages their push subscriptions. */
 public final class DeviceRoutes implements Routes {
 
-  /** Longest URL or token; the longest in use are some 600 characters. */
+  /** Maximum length of an endpoint URL or token. The longest in use have about 600 characters. */
   private static final int MAX_ADDRESS = 2048;
 
   private static final int POINT_BYTES = 65;
@@ -54,7 +54,7 @@ public final class DeviceRoutes implements Routes {
         Endpoint.of("DELETE", "/devices/:device_id/push", USER_WRITE, this::unsubscribe));
   }
 
-  /** What a client needs to know to ask for notifications. */
+  /** The information that a client needs to subscribe to push notifications. */
   record Offered(List<String> kinds, String vapidPublicKey) {
 
     static Offered of(PushOffer offer) {
@@ -81,7 +81,7 @@ public final class DeviceRoutes implements Routes {
   public record Wanted(
       @Nullable String kind, @Nullable Address subscription, @Nullable String language) {}
 
-  /** What a browser's {@code PushSubscription} says of itself, or the token of another service. */
+  /** A browser's serialized {@code PushSubscription}, or the token of another push service. */
   record Address(
       @Nullable String endpoint,
       @Nullable Keys keys,
@@ -156,7 +156,10 @@ public final class DeviceRoutes implements Routes {
     };
   }
 
-  /** Apps that do not say expect a notification: they cannot show anything themselves. */
+  /**
+   * Defaults to a notification payload, because apps that omit the field cannot display
+   * notifications themselves.
+   */
   private static Payload payload(@Nullable String word) {
     return switch (word) {
       case null -> Payload.NOTIFICATION;
@@ -166,7 +169,9 @@ public final class DeviceRoutes implements Routes {
     };
   }
 
-  /** Whether the server may call it is looked at each time before it does. */
+  /**
+   * Validates the syntax only. The egress policy is checked before each request to the endpoint.
+   */
   private static String endpoint(String text) {
     try {
       URI uri = new URI(text);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What of a room's messages is worth telling somebody.
+ * A summary of the messages in a room that a user should be notified of.
  *
  * @param newest the newest such message
  * @param since when the oldest was accepted
@@ -16,11 +16,11 @@ import java.util.Optional;
 record Digest(Message newest, int count, Instant since) {
 
   /**
-   * @param newestFirst messages of one room
-   * @param knownSeq what the user has read, or some device of the user has shown
-   * @param notBefore older messages are not news any more
-   * @param addressed whom the messages are for in particular
-   * @return empty when there is nothing
+   * @param newestFirst the messages of one room
+   * @param knownSeq the newest sequence number that the user has read or a device has shown
+   * @param notBefore older messages have expired
+   * @param addressed the addressees of the messages
+   * @return empty if there is nothing to notify of
    */
   static Optional<Digest> of(
       List<Message> newestFirst,

@@ -16,15 +16,15 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
 
-/** Puts notices that are due into the queue. One thread; blocks. */
+/** Enqueues pending notifications that are due. Not thread-safe; blocks. */
 public final class Dispatcher {
 
   private static final int AT_ONCE = 2_000;
 
-  /** How long notices may wait in the queue and be sent; then they come due again. */
+  /** The time allowed for queueing and sending. After it, the notifications become due again. */
   private static final Duration TAKEN = Duration.ofMinutes(1);
 
-  /** When the queue has no room. */
+  /** The delay when the queue is full. */
   private static final Duration RETRY = Duration.ofSeconds(1);
 
   private final NoticeStore store;
@@ -34,7 +34,8 @@ public final class Dispatcher {
   private final Metrics metrics;
 
   /**
-   * @param kinds those that somebody sends; notices of others are given up
+   * @param kinds the kinds that have a configured service; notifications of other kinds are
+   *     discarded
    */
   Dispatcher(
       NoticeStore store,

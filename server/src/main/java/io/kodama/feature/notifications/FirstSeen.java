@@ -11,19 +11,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * When this process first saw each undecided message: from then on live devices have their time to
- * say that they have it. By no clock of others; a message that waited somewhere for long before it
- * was stored gives them the same time. One thread.
+ * Records when this process first saw each unprocessed message. That moment starts the grace period
+ * in which connected devices can confirm delivery. No other clock is used, so a message that was
+ * queued for long before it was stored gets the same grace period. Not thread-safe.
  */
 final class FirstSeen {
 
   private record Sighting(long seq, long nanos) {}
 
   /**
-   * A room in which there is something to decide.
+   * A room with messages or changes to process.
    *
-   * @param ripeSeq up to which live devices have had their time; whoever has none can hear at once
-   *     of all there is
+   * @param ripeSeq the sequence number up to which the grace period has elapsed; users without a
+   *     connected device can be notified of all messages immediately
    */
   record Look(Behind room, long ripeSeq) {
 
@@ -48,10 +48,10 @@ final class FirstSeen {
   }
 
   /**
-   * Takes note of what is undecided now, and forgets what no longer is.
+   * Records the rooms that are currently unprocessed and forgets the others.
    *
    * @param nowNanos {@link System#nanoTime}
-   * @return rooms with messages that are new or have waited long enough, or with changes
+   * @return the rooms with new messages, messages whose grace period has elapsed, or changes
    */
   List<Look> look(List<Behind> undecided, long nowNanos) {
     Map<RoomId, Deque<Sighting>> seen = HashMap.newHashMap(undecided.size());

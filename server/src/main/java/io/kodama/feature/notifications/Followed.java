@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Who follows the threads in which messages stand, and up to which answer they have read them. */
+/** The followers of the threads of some messages, with each follower's read position. */
 record Followed(Map<Discussion, Map<UserId, Long>> readSeqs) {
 
-  /** Asks the store once, or not at all where nothing stands in a thread. */
+  /** Loads the followers with one query, or none if no message is in a thread. */
   static Followed in(Collection<Message> messages, NoticeStore store) {
     Set<Discussion> threads =
         messages.stream()
@@ -28,7 +28,7 @@ record Followed(Map<Discussion, Map<UserId, Long>> readSeqs) {
         .map(seq -> new Discussion(message.roomId(), seq));
   }
 
-  /** Whether it is an answer that somebody wants to hear of and has not read. */
+  /** Returns true if the message is an unread reply in a thread that the user follows. */
   boolean by(UserId user, Message message) {
     return thread(message)
         .map(thread -> readSeqs.getOrDefault(thread, Map.of()).get(user))

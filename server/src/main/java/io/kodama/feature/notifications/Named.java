@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Whom messages name: the longest user name of a member that stands in each place. */
+/**
+ * The usernames that messages mention. At each position, the longest username of a member applies.
+ */
 record Named(Map<MessageId, Set<String>> names) {
 
-  /** Asks the store once, or not at all where nobody can be named. */
+  /** Resolves the mentions with one query, or none if there are no candidates. */
   static Named in(Collection<Message> messages, NoticeStore store) {
     Map<Message, List<List<String>>> places = new HashMap<>();
     Set<Name> possible = new HashSet<>();

@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What a user wants to be notified of: in general, and of each room. */
+/** Manages a user's notification settings, both global and per room. */
 public final class NotificationRoutes implements Routes {
 
   private static final Pattern TIME = Pattern.compile("([01][0-9]|2[0-3]):[0-5][0-9]");
@@ -165,7 +165,7 @@ public final class NotificationRoutes implements Routes {
     }
   }
 
-  /** Years that every store and every client can hold. */
+  /** Parses a time, restricted to years that every store and client can represent. */
   private static Instant instant(String text) {
     try {
       Instant instant = Instant.parse(text);

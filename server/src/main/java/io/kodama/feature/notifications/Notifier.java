@@ -26,15 +26,18 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Notifies whom messages did not reach. Started once, closed once; any number of processes may run
- * one on the same store.
+ * Sends push notifications to users whom messages did not reach. Started and closed once. Any
+ * number of processes may run one on the same store.
  */
 public final class Notifier implements AutoCloseable {
 
-  /** How often to look for work. */
+  /** How often to poll for work. */
   private static final Duration PERIOD = Duration.ofMillis(200);
 
-  /** Looking may take this part of the time at most, however much there is to look at. */
+  /**
+   * The pause is at least this multiple of the last run's duration, which bounds the share of time
+   * spent polling.
+   */
   private static final int SHARE = 4;
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
@@ -47,7 +50,7 @@ public final class Notifier implements AutoCloseable {
   private final Thread dispatching;
   private final CountDownLatch closing = new CountDownLatch(1);
 
-  /** What the notifier reaches the rest of the system through. */
+  /** The notifier's dependencies. */
   public record Ports(
       Follower follower,
       NoticeStore notices,
@@ -58,8 +61,8 @@ public final class Notifier implements AutoCloseable {
       NoticeQueue queue) {}
 
   /**
-   * @param ports the queue becomes the notifier's to close
-   * @param services one for each kind; they become the notifier's to close
+   * @param ports its queue is owned and closed by the notifier
+   * @param services one per kind; owned and closed by the notifier
    */
   public Notifier(
       Ports ports,
@@ -155,12 +158,12 @@ public final class Notifier implements AutoCloseable {
     }
   }
 
-  /** Over at once when this is closed. */
+  /** Returns early if the notifier is closed. */
   private void pause(Duration time) throws InterruptedException {
     closing.await(time.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** What is being sent is finished; the rest stays in the store. Blocks, within a bound. */
+  /** Finishes the notifications in flight; the rest stay in the store. Blocks, with a timeout. */
   @Override
   public void close() {
     closing.countDown();

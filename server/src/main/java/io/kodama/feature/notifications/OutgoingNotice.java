@@ -13,18 +13,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that is still to be told.
+ * A notification that is about to be sent.
  *
- * @param named whether the newest message names who is told
+ * @param named whether the newest message mentions the recipient
  */
 record OutgoingNotice(Case notice, Digest digest, boolean named) {
 
   /**
-   * As it is shown.
+   * Renders the notification.
    *
    * @param names the display names of the newest message's sender and of the users it mentions
-   * @param unread what the user has not read, by room; empty to say nothing of other rooms
-   * @param rules of the service that shows it
+   * @param unread the user's unread counts by room; empty to omit other rooms
+   * @param rules the rules of the push service
    */
   Notification notification(
       Map<UserId, String> names, Map<RoomId, Integer> unread, Sender.Rules rules, Instant now) {

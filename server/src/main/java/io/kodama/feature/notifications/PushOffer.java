@@ -4,9 +4,9 @@ import io.kodama.model.PushKind;
 import java.util.Set;
 
 /**
- * How this system can notify.
+ * The push notification services that this server supports.
  *
- * @param vapidPublicKey what a browser binds its subscription to (RFC 8292): a P-256 point in
+ * @param vapidPublicKey the key to which browsers bind subscriptions (RFC 8292), a P-256 point in
  *     base64url
  */
 public record PushOffer(Set<PushKind> kinds, String vapidPublicKey) {}

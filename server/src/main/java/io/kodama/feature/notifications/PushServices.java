@@ -18,12 +18,12 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** The services that notifications go out by, as far as they are set up. */
+/** Creates the configured push notification services. */
 public final class PushServices {
 
   private PushServices() {}
 
-  /** What devices can ask for. */
+  /** Returns the kinds of push subscription that devices can request. */
   public static Set<PushKind> kinds(PushConfig config) {
     Set<PushKind> kinds = EnumSet.of(PushKind.WEBPUSH);
     config.fcm().ifPresent(_ -> kinds.add(PushKind.FCM));

@@ -38,15 +38,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the notices of one service, all of a batch at once. Looks first whether there is still
- * something to tell: what was read, shown or muted meanwhile is dropped, and quiet hours are waited
- * for. Thread-safe; blocks.
+ * Sends the pending notifications of one push service, each batch concurrently. It first rechecks
+ * each one: notifications for messages that have since been read, shown or muted are dropped, and
+ * those in quiet hours are postponed. Thread-safe; blocks.
  */
 public final class Sender {
 
   private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
 
-  /** So many messages are counted; a notification needs no more exact a number. */
+  /** A notification's message count is capped at this number. */
   private static final int COUNTED = 100;
 
   private final NoticeStore store;
@@ -60,9 +60,9 @@ public final class Sender {
   private final Metrics metrics;
 
   /**
-   * @param pause shortest time between two notifications of a room on one device
-   * @param expiry after which a message is not worth telling
-   * @param quotes whether this service may be told what was written
+   * @param pause the minimum interval between two notifications for a room on one device
+   * @param expiry the age after which a message triggers no notification
+   * @param quotes whether message content may be sent to this service
    */
   record Rules(Duration pause, Duration expiry, boolean quotes) {}
 
@@ -121,7 +121,7 @@ public final class Sender {
     store.settle(settled, now());
   }
 
-  /** By the store's precision. */
+  /** Returns the current time at the store's precision. */
   private Instant now() {
     return clock.instant().truncatedTo(ChronoUnit.MILLIS);
   }
@@ -130,7 +130,7 @@ public final class Sender {
     return new Range(notice.due().roomId(), notice.member().readSeq(), notice.newestSeq());
   }
 
-  /** Of the message that names the user since it was edited. */
+  /** Returns the range of the message that was edited to mention the user, if any. */
   private static Optional<Range> edited(Case notice) {
     return Optional.ofNullable(notice.namedSeq())
         .map(seq -> new Range(notice.due().roomId(), seq - 1, seq));
@@ -140,7 +140,10 @@ public final class Sender {
     return Stream.concat(Stream.of(range(notice)), edited(notice).stream());
   }
 
-  /** Told also to who has read the message as it was, unless it names the user no more. */
+  /**
+   * Notifies even a user who read the message before the edit, unless it no longer mentions the
+   * user.
+   */
   private static Optional<Digest> namedByEdit(
       Case notice, Map<Range, List<Message>> messages, Addressed addressed) {
     return edited(notice).map(range -> messages.getOrDefault(range, List.of())).stream()
@@ -160,7 +163,7 @@ public final class Sender {
     return members;
   }
 
-  /** Those that nobody is to be told any more, and those that are others' by now. */
+  /** Settles the notifications that are no longer wanted or that another process has taken over. */
   private static List<Settled> withdrawn(List<Due> batch, List<Case> cases, Instant now) {
     Set<Due> standing = new HashSet<>();
     cases.forEach(notice -> standing.add(notice.due()));
@@ -203,7 +206,7 @@ public final class Sender {
     return settled;
   }
 
-  /** Of those whose device may get to see one notification of all. */
+  /** Returns the unread counts of users whose device may show only one notification in total. */
   private Map<UserId, Map<RoomId, Integer>> unread(List<OutgoingNotice> outgoing) {
     Set<UserId> asked = new HashSet<>();
     for (OutgoingNotice next : outgoing) {

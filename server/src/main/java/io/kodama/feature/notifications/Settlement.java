@@ -16,12 +16,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What follows from a service's answer, for the notice and for the device. Thread-safe; blocks. */
+/**
+ * Applies a push service's response to the pending notification and the device. Thread-safe;
+ * blocks.
+ */
 final class Settlement {
 
   private static final Logger LOG = LoggerFactory.getLogger(Settlement.class);
 
-  /** Until a notification is tried again that waits for an administrator. */
+  /** The initial retry delay for a failure that an administrator must fix. */
   private static final Duration FIRST_LOOK = Duration.ofMinutes(1);
 
   private final PushKind kind;
@@ -30,11 +33,11 @@ final class Settlement {
   private final Duration pause;
   private final Metrics metrics;
 
-  /** What an administrator was told already; as many as there are such sentences in the code. */
+  /** The remedies that have been logged. Bounded, because they are constant strings. */
   private final Set<String> toldRemedies = ConcurrentHashMap.newKeySet();
 
   /**
-   * @param pause shortest time between two notifications of a room on one device
+   * @param pause the minimum interval between two notifications for a room on one device
    */
   Settlement(PushKind kind, DeviceStore devices, Courier courier, Duration pause, Metrics metrics) {
     this.kind = kind;
@@ -45,7 +48,7 @@ final class Settlement {
   }
 
   /**
-   * @param now by the store's precision
+   * @param now at the store's precision
    */
   Settled settle(Case notice, Courier.Answer answer, Instant now) {
     return switch (answer) {
@@ -112,7 +115,7 @@ final class Settlement {
     return new Settled(notice.due(), 0, now.plus(wait), notice.attempts() + 1);
   }
 
-  /** Said once: settings change with a restart only. */
+  /** Logs each remedy once, since settings change only with a restart. */
   private void misconfigured(String why, String remedy) {
     metrics.push(PushHop.MISCONFIGURED, kind);
     if (toldRemedies.add(remedy)) {

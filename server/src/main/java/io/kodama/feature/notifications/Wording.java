@@ -3,7 +3,7 @@ package io.kodama.feature.notifications;
 import io.kodama.model.MessageText;
 import org.jspecify.annotations.Nullable;
 
-/** What notifications say besides what people wrote: one for each language. */
+/** The notification texts of each language. */
 enum Wording {
   EN(
       "New message",
@@ -14,7 +14,9 @@ enum Wording {
       "%d new messages in %d rooms"),
   JA("新着メッセージ", "新着メッセージ %d件", "%sさんからのメッセージ", "%s: %s", "新着%d件 %s", "%2$d件の会話に新着メッセージ計%1$d件");
 
-  /** Longest quotation, in code points; a notification shows a few lines. */
+  /**
+   * The maximum length of quoted content, in code points. A notification shows only a few lines.
+   */
   private static final int MAX_QUOTE = 200;
 
   private final String one;
@@ -39,8 +41,8 @@ enum Wording {
   }
 
   /**
-   * @param sender who wrote the newest message; null in a direct room, where the title says it
-   * @param content what it says; null when that may not be told
+   * @param sender the author of the newest message; null in a direct room, where the title shows it
+   * @param content the message text; null if it may not be included
    */
   String body(int count, @Nullable String sender, @Nullable String content) {
     String newest;
@@ -54,12 +56,12 @@ enum Wording {
     return count == 1 ? newest : manyWithNewest.formatted(count, newest);
   }
 
-  /** What is new in several rooms. */
+  /** Returns the summary of new messages in several rooms. */
   String total(int messages, int rooms) {
     return total.formatted(messages, rooms);
   }
 
-  /** What may be quoted of a message: only text is meant to be read. */
+  /** Returns the content that may be quoted. Only text messages are human-readable. */
   static @Nullable String text(String messageType, String content) {
     return messageType.equals(MessageText.DEFAULT_TYPE) ? content : null;
   }

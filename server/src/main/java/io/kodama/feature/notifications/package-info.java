@@ -1,14 +1,13 @@
 /**
- * Step 6 of a message's path: whom it has not reached hears of it through a push service. Behind a
- * role of its own, {@code push}, so that a slow service never slows chat.
+ * Step 6 of the message path: push notifications for users whom a message did not reach. It runs in
+ * a separate role, {@code push}, so that a slow push service never slows down chat.
  *
- * <p>Nobody tells this step of messages. It looks into the store, several times a second, for
- * messages in the rooms of notified users about which nothing is decided ({@link
- * io.kodama.notifier.Decider}); it decides who is to hear of them, at once for people without a
- * live device and some seconds later for others, and writes that down. What is written down and due
- * goes through a queue ({@link io.kodama.notifier.Dispatcher}) to whoever sends ({@link
- * io.kodama.notifier.Sender}), who looks once more whether it is still worth telling. Whoever dies
- * leaves the rest to the others.
+ * <p>This step is not notified of messages. Several times a second, {@link
+ * io.kodama.notifier.Decider} polls the store for unprocessed messages in the rooms of users who
+ * receive notifications. It decides whom to notify, immediately for users without a connected
+ * device and a few seconds later for the others, and stores the pending notifications. {@link
+ * io.kodama.notifier.Dispatcher} enqueues those that are due, and {@link io.kodama.notifier.Sender}
+ * rechecks and sends them. If a process dies, the others take over its work.
  */
 @NullMarked
 package io.kodama.feature.notifications;

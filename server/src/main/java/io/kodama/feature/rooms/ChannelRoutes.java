@@ -26,7 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finding channels, joining and leaving. */
+/** Searches channels, joins channels and leaves rooms. */
 public final class ChannelRoutes implements Routes {
 
   private final RoomStore rooms;

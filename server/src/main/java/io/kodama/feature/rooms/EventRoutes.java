@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What happened in a room besides its messages: who came and went, and its names. */
+/** Lists a room's events: joins, leaves and renames. */
 public final class EventRoutes implements Routes {
 
   private final RoomStore rooms;
@@ -32,7 +32,7 @@ public final class EventRoutes implements Routes {
     return List.of(Endpoint.of("GET", "/rooms/:room_id/events", READ, this::list));
   }
 
-  /** The oldest first, as a room is read. */
+  /** Events are ordered oldest first, like messages. */
   record Page(List<Event> events, boolean hasMore) {}
 
   record Event(

@@ -32,9 +32,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is in a room. The owner and admins add members and remove them; only the owner makes admins,
- * ends that or removes one; nobody changes or removes the owner, who can only leave or hand the
- * room over.
+ * Manages room members. The owner and room admins add and remove members. Only the owner appoints,
+ * demotes or removes room admins. The owner cannot be demoted or removed, and can only leave or
+ * transfer ownership.
  */
 public final class MemberRoutes implements Routes {
 
@@ -74,7 +74,7 @@ public final class MemberRoutes implements Routes {
   public record Wanted(@Nullable String role) {}
 
   /**
-   * @param profile its fields are the member's
+   * @param profile serialized inline
    */
   record MemberView(
       UserId userId,

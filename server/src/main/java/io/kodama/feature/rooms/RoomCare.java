@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What becomes of rooms that stand, by the doing of their owners or of administrators: who may is
- * decided before. Everybody in the room is told. Any thread; blocks.
+ * Renames, archives, transfers and deletes rooms, and notifies their members. The caller must have
+ * checked permissions. Thread-safe and blocking.
  */
 public final class RoomCare {
 
@@ -47,7 +47,7 @@ public final class RoomCare {
     tell(room);
   }
 
-  /** Ends writing in a room, or brings it back. */
+  /** Archives a room, which makes it read-only, or unarchives it. */
   void archive(RoomId room, boolean archived, Actor by) {
     if (store.archive(room, archived, by, clock.instant())) {
       tell(room);

@@ -28,8 +28,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All channels and groups, for administrators of the server: who owns them and whether they are in
- * use, not what is said there. What two people say to each other is not listed.
+ * Lets server administrators manage all channels and groups. Shows owners and activity, but not
+ * messages. Direct rooms are not listed.
  */
 public final class RoomCareRoutes implements Routes {
 
@@ -69,8 +69,8 @@ public final class RoomCareRoutes implements Routes {
   }
 
   /**
-   * @param owner null for nobody
-   * @param archivedAt null when people write there
+   * @param owner null if the room has no owner
+   * @param archivedAt null if the room is not archived
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record KeptView(
@@ -156,7 +156,7 @@ public final class RoomCareRoutes implements Routes {
     return Answer.done();
   }
 
-  /** Its members; anybody when none is left. */
+  /** Lists candidates for ownership: the room's members, or any user if it has none. */
   private Answer successors(Call call) {
     RoomId id = existing(call).room().roomId();
     String text = call.text("query");

@@ -29,9 +29,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Channels and groups as their owners and administrators look after them: who owns them and whether
- * people write there, never what was said. Direct rooms are in none of the answers. Each changing
- * call is one transaction.
+ * Administration of channels and groups: ownership and archiving, but never message content. Direct
+ * rooms are excluded from all results. Each write is one transaction.
  */
 public final class RoomCareStore {
 
@@ -52,9 +51,9 @@ public final class RoomCareStore {
   }
 
   /**
-   * Rooms with a text anywhere in their name, however it is written; all for an empty text.
+   * Lists rooms whose normalized name contains a text, or all rooms if the text is empty.
    *
-   * @throws UnknownCursorException when the cursor is none that an earlier page gave out
+   * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
   public Slice<Kept> page(
       String part, State state, Order order, @Nullable String cursor, int limit) {
@@ -132,9 +131,10 @@ public final class RoomCareStore {
   }
 
   /**
-   * Who can be given a room: its members with a text anywhere in their names, admins first.
+   * Returns the candidates for a room's ownership: its members whose names contain a text, admins
+   * first.
    *
-   * @return empty when nobody is left in it: then anybody can
+   * @return empty if the room has no members, in which case any user can become the owner
    */
   public Optional<List<User>> successors(RoomId room, String part, int limit) {
     return database.autocommit(
@@ -161,7 +161,7 @@ public final class RoomCareStore {
 
   private record Heir(boolean isMember, boolean isOwner, boolean isBot) {}
 
-  /** Gives a room to somebody; who owned it becomes one of its admins. */
+  /** Transfers ownership of a room. The previous owner becomes a room admin. */
   public HandedOver handOver(RoomId room, UserId to, Actor by, Instant now) {
     return database.transact(
         "hand over room " + room,
@@ -207,7 +207,7 @@ public final class RoomCareStore {
     }
   }
 
-  /** Returns who owned the room before. */
+  /** Makes the user the owner and returns the previous owner. */
   private static Optional<UserId> succeed(Connection connection, RoomId room, UserId user)
       throws SQLException {
     Optional<UserId> before;
@@ -223,7 +223,7 @@ public final class RoomCareStore {
     return before;
   }
 
-  /** Ends writing in a room, or brings it back; returns whether that is a change. */
+  /** Archives or unarchives a room. Returns whether its state changed. */
   public boolean archive(RoomId room, boolean archived, Actor by, Instant now) {
     return database.transact(
         "archive room " + room,
@@ -243,29 +243,29 @@ public final class RoomCareStore {
         });
   }
 
-  /** Which rooms are wanted. */
+  /** Filters rooms by state. */
   public enum State {
     ANY,
-    /** People write there. */
+    /** Not archived. */
     LIVE,
     ARCHIVED,
-    /** Nobody owns it, or somebody who is deactivated. */
+    /** The room has no owner, or its owner is deactivated. */
     OWNERLESS
   }
 
-  /** Which rooms come first. */
+  /** The sort order of rooms. */
   public enum Order {
     NEWEST,
-    /** Those whose files take most room. */
+    /** By storage usage, descending. */
     LARGEST
   }
 
   /**
-   * A room.
+   * A room as administrators see it.
    *
-   * @param lastMessageAt null when there was no message
-   * @param archivedAt null when people write there
-   * @param files how much room its files take, as of a few seconds ago
+   * @param lastMessageAt null if there are no messages
+   * @param archivedAt null if it is not archived
+   * @param files its storage usage, which may be a few seconds old
    */
   public record Kept(
       Room room,
@@ -276,24 +276,26 @@ public final class RoomCareStore {
 
   public record Owner(User user, boolean deactivated) {}
 
-  /** What came of {@link #handOver}. */
+  /** The result of {@link #handOver}. */
   public sealed interface HandedOver {
 
     /**
-     * @param before who owned the room, when somebody did
-     * @param joined whether the new owner was no member
+     * Ownership was transferred.
+     *
+     * @param before the previous owner, if any
+     * @param joined whether the new owner had to be added as a member
      */
     record Done(Optional<UserId> before, boolean joined) implements HandedOver {}
 
     record Unchanged() implements HandedOver {}
 
-    /** Only somebody who is in the room can be given it, as long as there is one. */
+    /** The new owner must be a member, as long as the room has any. */
     record NotMember() implements HandedOver {}
 
     /** Bots and the accounts of webhooks cannot own a room. */
     record IsBot() implements HandedOver {}
 
-    /** No such user, or one who is deactivated. */
+    /** The user does not exist or is deactivated. */
     record UnknownUser() implements HandedOver {}
 
     record UnknownRoom() implements HandedOver {}

@@ -20,7 +20,7 @@ import io.kodama.model.RoomType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the owner and admins of a room do with it: naming, archiving, deleting. */
+/** Lets the owner and room admins rename, archive and delete a room. */
 public final class RoomChangeRoutes implements Routes {
 
   private final RoomStore rooms;
@@ -67,7 +67,10 @@ public final class RoomChangeRoutes implements Routes {
     return Answer.ok(views.afterChange(access.member(id, call.userId()), call.person()));
   }
 
-  /** Its owner may; an administrator of the server too, who also ends rooms left without owner. */
+  /**
+   * Deletes a room. Allowed for its owner and for server administrators, who can also delete
+   * ownerless rooms.
+   */
   private Answer delete(Call call) {
     RoomId id = call.roomInPath();
     if (call.person().admin()) {

@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The caller's rooms: making and listing. */
+/** Creates and lists the caller's rooms. */
 public final class RoomRoutes implements Routes {
 
   private final RoomStore rooms;
@@ -87,7 +87,7 @@ public final class RoomRoutes implements Routes {
       throw Problem.invalid("a direct room takes exactly one other member in member_ids");
     }
     if (type == RoomType.DIRECT) {
-      // Coming back to a room that stands makes none, and is not counted as such.
+      // Returning an existing direct room does not count against the rate limit.
       Optional<Room> standing = rooms.findDirect(call.userId(), members.iterator().next());
       if (standing.isPresent()) {
         return Answer.ok(viewFor(call, standing.get()));

@@ -17,7 +17,7 @@ import io.kodama.core.store.ChangeStore;
 import io.kodama.model.MessageId;
 import java.util.List;
 
-/** Messages that the caller keeps for later. */
+/** Manages the caller's saved messages. */
 public final class SavedRoutes implements Routes {
 
   private static final String ONE = "/saved/:message_id";

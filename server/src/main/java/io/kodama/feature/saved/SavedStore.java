@@ -19,8 +19,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages that people keep for later, each for themselves. A message of a room that somebody has
- * left is for them as absent as any other of that room, until they are back.
+ * Each user's private list of saved messages. Saved messages of a room that the user has left are
+ * hidden until the user rejoins.
  */
 public final class SavedStore {
 
@@ -58,7 +58,10 @@ public final class SavedStore {
         });
   }
 
-  /** Where a message stands that may lie elsewhere; nothing where none does. */
+  /**
+   * Finds the position of a message that may be in the external store. Returns empty if there is no
+   * such store.
+   */
   private Optional<MessagePlace> find(UserId user, MessageId message) {
     Remote remote = database.remote();
     return remote == null
@@ -66,7 +69,10 @@ public final class SavedStore {
         : new RemotePlaces(database, remote.rows()).find(user, message);
   }
 
-  /** False when there is no such message that the user may see. */
+  /**
+   * Removes a saved message. Returns false if the message does not exist or is not visible to the
+   * user.
+   */
   public boolean unsave(UserId user, MessageId message) {
     boolean isHere =
         database.autocommit(
@@ -82,9 +88,10 @@ public final class SavedStore {
   }
 
   /**
-   * The saved messages that the user may see, saved last first; deleted ones are left out.
+   * Lists the saved messages that the user may see, most recently saved first, excluding deleted
+   * ones.
    *
-   * @throws UnknownCursorException when the cursor is none that an earlier page gave out
+   * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
   public Slice<Listed> saved(UserId user, @Nullable String cursor, int limit) {
     long before = Keyset.before(cursor);
@@ -103,13 +110,13 @@ public final class SavedStore {
         Listed::place);
   }
 
-  /** What became of a wish to keep a message. */
+  /** The result of saving a message. */
   public enum Saved {
-    /** It is kept, since now or before. */
+    /** The message is saved, possibly from before. */
     DONE,
-    /** There is nothing left to keep. */
+    /** The message has been deleted. */
     DELETED,
-    /** Absent, or not visible to the user. */
+    /** The message does not exist or is not visible to the user. */
     NO_MESSAGE
   }
 }

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what is new in rooms, in batches, and always one ahead: reading waits for the disk while
- * the batch before it keeps the processor busy. One thread.
+ * Reads new messages and changes in batches, prefetching one batch so that disk reads overlap with
+ * indexing. Not thread-safe.
  */
 final class Batches {
 
@@ -24,15 +24,15 @@ final class Batches {
   private static final int CHANGES_AT_ONCE = 1_000;
 
   /**
-   * Some messages of some rooms, and what changed in these.
+   * New messages and changes of some rooms.
    *
-   * @param fresh where the messages stand
-   * @param changes where the changes stand
+   * @param fresh the sequence ranges of the messages
+   * @param changes the revision ranges of the changes
    */
   record Batch(
       List<Range> fresh, List<Range> changes, List<Message> messages, List<Message> changed) {}
 
-  /** How far a room is read, and how far it is to be. */
+  /** A room's indexed position and its target position. */
   record Way(Place from, RoomHead to) {}
 
   private final SearchStore store;
@@ -45,7 +45,7 @@ final class Batches {
     this.ahead = read();
   }
 
-  /** The next batch; nothing when all is read. */
+  /** Returns the next batch, or empty when everything has been read. */
   Optional<Batch> next() {
     if (ahead == null) {
       return Optional.empty();

@@ -26,50 +26,52 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds messages for somebody. The index says where to look; what is answered stands in the store
- * at this moment, in a room in which the person is at this moment. Any thread; blocks.
+ * Searches messages for a user. The index only supplies candidates. Results are read from the store
+ * and filtered by the user's current room memberships. Thread-safe and blocking.
  */
 public final class Finder {
 
-  /** More to look through than is asked for: some of it was changed since. */
+  /** Extra candidates per round, because some have changed since they were indexed. */
   private static final int SPARE = 5;
 
-  /** Then a page is given as it is, and the next goes on from there. */
+  /** After this many rounds a short page is returned, and the next page continues from there. */
   private static final int ROUNDS = 10;
 
   private final SearchStore store;
   private final Supplier<Answering> indexes;
 
   /**
-   * @param indexes the one to ask now
+   * @param indexes supplies the index to query
    */
   public Finder(SearchStore store, Supplier<Answering> indexes) {
     this.store = store;
     this.indexes = indexes;
   }
 
-  /** What comes first. */
+  /** The sort order. */
   public enum Order {
     NEWEST,
     BEST
   }
 
   /**
-   * @param cursor with which to go on behind it
-   * @param matches where its text says what was looked for, from front to back; empty where only
-   *     the name of a file does
+   * @param cursor continues after this result
+   * @param matches the matching ranges of the text in ascending order; empty if only a file name
+   *     matches
    */
   public record Found(Message message, String cursor, List<Span> matches) {}
 
   /**
-   * @param nextCursor null when there is no more
-   * @param isComplete false while the index is being built, when messages may be missing
+   * @param nextCursor null if there are no more results
+   * @param isComplete false while the index is being built and messages may be missing
    */
   public record Page(List<Found> found, @Nullable String nextCursor, boolean isComplete) {}
 
   /**
-   * @param cursor of the page before; null for the first
-   * @throws IOException when the index cannot be read
+   * Returns one page of results.
+   *
+   * @param cursor from the previous page, or null for the first
+   * @throws IOException if the index cannot be read
    */
   public Page find(
       UserId reader, SearchQuery query, Order order, @Nullable String cursor, int limit)
@@ -115,14 +117,19 @@ public final class Finder {
     List<Found> found = new ArrayList<>();
     for (Message message : store.visible(reader, places)) {
       String cursor = cursors.get(message.messageId());
-      if (cursor != null) { // else another message stands there since: the store is a restored one
+      if (cursor
+          != null) { // otherwise another message has this position, because the store was restored
+                     // from a backup
         matches(message, readings).ifPresent(spans -> found.add(new Found(message, cursor, spans)));
       }
     }
     return found;
   }
 
-  /** Returns the matches of the first reading that a message satisfies; empty if there is none. */
+  /**
+   * Returns the matches of the first interpretation of the query that a message satisfies, or empty
+   * if there is none.
+   */
   private static Optional<List<Span>> matches(Message message, List<Reading> readings) {
     if (message.isDeleted()) {
       return Optional.empty();
@@ -156,7 +163,7 @@ public final class Finder {
     return files.stream().anyMatch(name -> !phrase.in(name).isEmpty());
   }
 
-  /** From front to back, those that overlap as one. */
+  /** Sorts spans and merges overlapping ones. */
   private static List<Span> joined(List<Span> spans) {
     List<Span> joined = new ArrayList<>();
     spans.stream()
@@ -174,11 +181,11 @@ public final class Finder {
     return List.copyOf(joined);
   }
 
-  /** Goes through what the index knows, some hits at a time. */
+  /** Iterates over the index's hits in batches. */
   private interface Pages {
     List<Hit> next(int count) throws IOException;
 
-    /** With which to go on behind a hit of the last page. */
+    /** Returns the cursor that continues after a hit of the latest batch. */
     String after(Hit hit);
   }
 
@@ -208,7 +215,9 @@ public final class Finder {
     }
   }
 
-  /** Its cursor is the newest message of the first page, and how many were looked at. */
+  /**
+   * Its cursor consists of the newest message of the first page and the number of hits examined.
+   */
   private static final class BestPages implements Pages {
     private static final char BETWEEN = '-';
 

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the store and fills this server's index. Everything in the index can be read again from
- * the store, so nothing is ever waited for: while the machine is busy it falls behind, and catches
- * up by itself. A virtual thread of its own.
+ * Keeps this server's search index in sync with the store, on a dedicated virtual thread. The index
+ * can always be rebuilt from the store, so no write waits for it. It falls behind while the machine
+ * is busy and catches up afterwards.
  */
 public final class Indexer implements AutoCloseable {
 
@@ -33,15 +33,20 @@ public final class Indexer implements AutoCloseable {
 
   private static final Duration PERIOD = Duration.ofMillis(500);
 
-  /** Looking for what is new takes this part of the time at most, but a message waits no longer. */
+  /**
+   * Polling takes at most one part in this many of the time, but the delay between polls is capped.
+   */
   private static final int SHARE = 50;
 
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
 
-  /** So many are worth a line in the log. */
+  /** A backlog above this size is logged. */
   private static final int MANY = 50_000;
 
-  /** Who has searched may look for something newer. */
+  /**
+   * Indexing is prioritized for this long after a search, because the user may search for newer
+   * messages next.
+   */
   private static final Duration WANTED = Duration.ofMinutes(1);
 
   private static final Duration PATIENCE = Duration.ofSeconds(3);
@@ -49,7 +54,7 @@ public final class Indexer implements AutoCloseable {
 
   private static final Duration COMMIT = Duration.ofMinutes(1);
 
-  /** All rooms are looked at again, so that whatever went wrong is mended. */
+  /** All rooms are rescanned periodically to repair any inconsistency. */
   private static final Duration LOOK_AT_ALL = Duration.ofHours(1);
 
   private final SearchStore store;
@@ -66,7 +71,7 @@ public final class Indexer implements AutoCloseable {
   private boolean written;
   private volatile long lastSearch = System.nanoTime() - WANTED.toNanos();
 
-  /** Passes through {@link #work}, and which of them has to end before searches are answered. */
+  /** Counts the passes of {@link #work}, and the pass that must finish before a search runs. */
   private volatile long begun;
 
   private volatile long ended;
@@ -76,7 +81,7 @@ public final class Indexer implements AutoCloseable {
   private volatile boolean caughtUp;
 
   /**
-   * @throws IOException when the index cannot be read
+   * @throws IOException if the index cannot be read
    */
   Indexer(SearchStore store, SearchIndex index) throws IOException {
     this(store, index, Pace.ofMachine(), PATIENCE);
@@ -99,8 +104,8 @@ public final class Indexer implements AutoCloseable {
   }
 
   /**
-   * Somebody searches: what is new is worth more for a while. Where the index has waited for a busy
-   * machine, it takes in first what was said before, unless that takes long. Any thread; blocks.
+   * Prioritizes indexing for a while because of a search. If indexing was throttled, waits up to a
+   * timeout for it to catch up with earlier messages. Thread-safe and blocking.
    */
   void searched() {
     if (!isWanted()) {
@@ -110,13 +115,13 @@ public final class Indexer implements AutoCloseable {
     lastSearch = now;
     while (pace.isBusy() && ended < awaited && !closing) {
       if (System.nanoTime() - now > searchTimeout.toNanos()) {
-        awaited = 0; // nor need others wait for it
+        awaited = 0; // later searches need not wait either
       }
       LockSupport.parkNanos(POLL.toNanos());
     }
   }
 
-  /** Keeps indexing for a while even if the machine is busy. Any thread; does not block. */
+  /** Keeps indexing for a while even if the machine is busy. Thread-safe and non-blocking. */
   void prioritize() {
     lastSearch = System.nanoTime();
   }
@@ -125,17 +130,17 @@ public final class Indexer implements AutoCloseable {
     return closing || System.nanoTime() - lastSearch < WANTED.toNanos();
   }
 
-  /** Messages and changes that are not in the index yet. Any thread. */
+  /** Returns the number of messages and changes that are not indexed yet. Thread-safe. */
   long left() {
     return left;
   }
 
-  /** Whether it had everything at some moment. Any thread. */
+  /** Returns whether the index has caught up at least once. Thread-safe. */
   boolean hasCaughtUp() {
     return caughtUp;
   }
 
-  /** Until the index has everything that the store had when it began. */
+  /** Indexes everything that was in the store when the pass started. */
   synchronized void work() {
     if (closing || System.nanoTime() - nextLook < 0) {
       return;
@@ -191,11 +196,11 @@ public final class Indexer implements AutoCloseable {
   private void notice(RoomId room, RoomHead head) throws IOException {
     Place place = places.of(room);
     if (place != null && (head.seq() < place.seq() || head.rev() < place.rev())) {
-      forget(room); // the store is an older one, out of a backup
+      forget(room); // the store was restored from an older backup
       place = null;
     }
     if (place == null) {
-      // Its messages are read as they are from now on, with all changes before.
+      // Its messages will be read in their current state, which includes all earlier changes.
       place = new Place(0, head.rev());
       places.put(room, place);
     }
@@ -239,7 +244,7 @@ public final class Indexer implements AutoCloseable {
         .forEach(
             range ->
                 places.put(range.roomId(), new Place(range.upTo(), place(range.roomId()).rev())));
-    // What is not there yet was read, or will be, as it is then.
+    // Messages that are not indexed yet will be read in their current state.
     index.replace(
         batch.changed().stream()
             .filter(message -> message.seq() <= place(message.roomId()).seq() && isNewText(message))
@@ -258,7 +263,7 @@ public final class Indexer implements AutoCloseable {
                     && place(entry.getKey()).rev() >= entry.getValue().rev());
   }
 
-  /** Reactions and pins are no words. */
+  /** Reactions and pins do not change the indexed text. */
   private static boolean isNewText(Message message) {
     return message.isDeleted() || message.revision().editedAt() != null;
   }
@@ -275,7 +280,7 @@ public final class Indexer implements AutoCloseable {
     written = false;
   }
 
-  /** Ends after the step under way, and keeps what is in the index. */
+  /** Stops after the current step and commits the index. */
   @Override
   public void close() {
     closing = true;

@@ -12,21 +12,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This server's index, and its next edition while somebody has it built anew: the old one answers,
- * and takes in what is new, until the other has everything too.
+ * Manages this server's search index and, during a rebuild, its next generation. The old index
+ * serves queries and stays up to date until the new one has caught up.
  */
 public final class Indexes implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Indexes.class);
 
-  /** Also the time that a search has to end in an index that is replaced. */
+  /** Also the time that a running search has to finish on a replaced index. */
   private static final Duration PERIOD = Duration.ofSeconds(5);
 
   private enum Purpose {
     SEARCH
   }
 
-  /** An edition with the one who fills it. */
+  /** An index generation and its indexer. */
   private record Edition(long number, SearchIndex index, Indexer indexer) {
 
     void close() {
@@ -54,9 +54,9 @@ public final class Indexes implements AutoCloseable {
   }
 
   /**
-   * Opens the index and begins to fill it.
+   * Opens the index and starts indexing.
    *
-   * @throws IOException when the place for it cannot be used
+   * @throws IOException if its folder cannot be used
    */
   public static Indexes open(IndexShelf shelf, SearchStore store, Metrics metrics)
       throws IOException {
@@ -86,7 +86,7 @@ public final class Indexes implements AutoCloseable {
    */
   public record Answering(SearchIndex index, boolean isComplete) {}
 
-  /** Returns the index to query. Any thread. */
+  /** Returns the index to query. Thread-safe. */
   public Answering answering() {
     Edition now = answering;
     Edition coming = next;
@@ -98,7 +98,7 @@ public final class Indexes implements AutoCloseable {
     return new Answering(now.index(), !isOutdated && now.indexer().hasCaughtUp());
   }
 
-  /** Starts, promotes or removes an edition as needed. */
+  /** Starts, promotes or deletes a generation as needed. */
   synchronized void watch() {
     if (isClosed) {
       return;
@@ -133,7 +133,7 @@ public final class Indexes implements AutoCloseable {
     }
   }
 
-  /** Keeps what the indexes have. */
+  /** Commits and closes the indexes. */
   @Override
   public synchronized void close() {
     isClosed = true;

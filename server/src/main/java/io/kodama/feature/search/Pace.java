@@ -10,17 +10,18 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Has somebody who can wait work while others leave room on the machine. What others need is seen
- * while the worker pauses, so that its own work, and the database's for it, do not count. One
- * thread.
+ * Throttles background work while the machine is busy. The load is measured while the worker
+ * pauses, so that its own work and the database work that it causes are not counted. Not
+ * thread-safe.
  */
 final class Pace {
 
-  /** Of all cores: from here on others would wait for the worker. */
+  /** The CPU load of all cores above which the worker would delay other work. */
   private static final double BUSY = 0.5;
 
   /**
-   * Then it takes one part in so many of the time: while somebody wants its work, and otherwise.
+   * While busy, the worker runs for one part in this many of the time: when its work is
+   * prioritized, and otherwise.
    */
   private static final int WANTED = 5;
 
@@ -36,7 +37,7 @@ final class Pace {
   private volatile boolean busy;
 
   /**
-   * @param load of all cores since it was last asked for, 0 to 1
+   * @param load returns the CPU load of all cores since the previous call, from 0 to 1
    */
   Pace(DoubleSupplier load, LongSupplier nanoTime, LongConsumer parkNanos) {
     this.load = load;
@@ -53,23 +54,23 @@ final class Pace {
     return new Pace(load, System::nanoTime, LockSupport::parkNanos);
   }
 
-  /** Whether others need the machine, so that work waits. Any thread. */
+  /** Returns whether the machine is busy and work is throttled. Thread-safe. */
   boolean isBusy() {
     return busy;
   }
 
   /**
-   * Rests after some work.
+   * Pauses after a unit of work.
    *
-   * @param nanos that it took
-   * @param wanted whether somebody waits for more of it
+   * @param nanos how long the work took
+   * @param wanted whether the work is currently prioritized
    */
   void rest(long nanos, BooleanSupplier wanted) {
     long began = nanoTime.getAsLong();
     if (!busy && began - nextLook < 0) {
       return;
     }
-    var _ = load.getAsDouble(); // from here on
+    var _ = load.getAsDouble(); // starts the measurement
     long rested;
     do {
       parkNanos.accept(PAUSE.toNanos());

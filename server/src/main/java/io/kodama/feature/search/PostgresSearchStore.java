@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What a search needs, on PostgreSQL. */
+/** The PostgreSQL implementation of {@link SearchStore}. */
 public final class PostgresSearchStore implements SearchStore {
 
   private static final Sql EDITION = Sql.of("search", "index_edition");
@@ -38,7 +38,7 @@ public final class PostgresSearchStore implements SearchStore {
 
   private static final Sql MEMBER_OF = Sql.of("remote", "rooms_of_member");
 
-  /** As the statements have it. */
+  /** Must match the limit in the SQL statements. */
   private static final int MOST_OF_A_RANGE = 10_000;
 
   private final PostgresDatabase database;

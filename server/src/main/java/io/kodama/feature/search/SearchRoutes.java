@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Messages by what they say. */
+/** Full-text search of messages. */
 public final class SearchRoutes implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(SearchRoutes.class);
@@ -43,7 +43,7 @@ public final class SearchRoutes implements Routes {
   private final InstantSource clock;
 
   /**
-   * @param finder where this server has an index
+   * @param finder empty if this server has no search index
    */
   public SearchRoutes(Optional<Finder> finder, ChangeStore changes, InstantSource clock) {
     this.finder = finder;
@@ -84,7 +84,7 @@ public final class SearchRoutes implements Routes {
     }
   }
 
-  /** As much of a page as fits into an answer. */
+  /** Returns as much of the page as fits into a response. */
   private Hits hits(Call call, Page page) {
     List<Found> found = page.found();
     List<Message> messages =

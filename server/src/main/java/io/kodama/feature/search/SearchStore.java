@@ -11,62 +11,67 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a search needs from the store: what is new in all rooms, and what somebody may see. */
+/** The queries that search needs: new activity for indexing, and access checks for results. */
 public interface SearchStore {
 
-  /** Which edition of the index every server is to have; it grows when one is to be built anew. */
+  /**
+   * Returns the index generation that all servers must have. It increases when a rebuild is
+   * requested.
+   */
   long edition();
 
-  /** Has every server build its index anew, beside the one that answers. */
+  /** Makes every server rebuild its index while the current index keeps serving queries. */
   void renewIndexes();
 
   /**
-   * Rooms in which something happened.
+   * Rooms with new activity.
    *
-   * @param mark with which to ask for what comes next; it means something to this database alone
+   * @param mark the watermark for the next call; valid only for this database
    */
   record Moved(Map<RoomId, RoomHead> rooms, String mark) {}
 
   /**
-   * Rooms that moved since a mark, and perhaps others.
+   * Returns the rooms with activity since a watermark, possibly with others.
    *
-   * @param mark null: all rooms
+   * @param mark null for all rooms
    */
   Moved moved(@Nullable String mark);
 
   /**
-   * A part of a room.
+   * A range of messages or changes in a room.
    *
-   * @param after the message, or the change, before the first
-   * @param upTo the last
+   * @param after the exclusive lower bound
+   * @param upTo the inclusive upper bound
    */
   record Range(RoomId roomId, long after, long upTo) {}
 
-  /** Messages by their {@code seq}, as they are now. */
+  /** Returns the current state of the messages in ranges of {@code seq}. */
   List<Message> messages(Collection<Range> ranges);
 
-  /** Messages by the {@code rev} of their last change, as they are now. */
+  /** Returns the current state of the messages whose last change is in ranges of {@code rev}. */
   List<Message> changed(Collection<Range> ranges);
 
   /**
-   * A room of somebody.
+   * One of a user's rooms.
    *
-   * @param name for a direct one, the other person's; for a group that has none, those of the
-   *     others in it, with a comma between
+   * @param name for a direct room, the other user's name; for an unnamed group, the other members'
+   *     names, separated by commas
    */
   record Place(RoomId roomId, String name) {}
 
   /**
-   * Where somebody is a member.
+   * Returns the rooms of which a user is a member.
    *
-   * @param isCompanyNamed whether groups without a name are told by who is in them, which takes a
-   *     look into each; otherwise theirs is empty
+   * @param isCompanyNamed whether to name unnamed groups after their members, which costs a lookup
+   *     for each; otherwise their name is empty
    */
   List<Place> rooms(UserId user, boolean isCompanyNamed);
 
-  /** Who is called so, by user name or by display name, or at least by a part of one. */
+  /**
+   * Returns the users whose username or display name matches a name, fully or otherwise in part.
+   */
   Set<UserId> called(String name);
 
-  /** Those of the messages that somebody may see now, in their order. */
+  /** Returns the given messages that the reader may currently see, in order. */
   List<Message> visible(UserId reader, List<MessagePlace> places);
 }

@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns names into people and rooms, as one person sees them at this moment. Several names of one
- * kind mean any of them. One use, one thread.
+ * Resolves the names in a query to the users and rooms that the searching user currently sees.
+ * Several filters of one kind match any of their values. Single use; not thread-safe.
  */
 final class Selector {
 
@@ -51,7 +51,7 @@ final class Selector {
   private @Nullable Instant start;
   private @Nullable Instant end;
 
-  /** One reading of a query, with its names resolved. */
+  /** One interpretation of a query, with its names resolved. */
   record Reading(SearchQuery query, Selection selection) {}
 
   private Selector(
@@ -63,7 +63,9 @@ final class Selector {
     this.namePieces = namePieces;
   }
 
-  /** Returns the readings of a query that can match a message. Each name is looked up once. */
+  /**
+   * Returns the interpretations of a query that can match a message. Each name is looked up once.
+   */
   static List<Reading> readings(SearchStore store, UserId reader, SearchQuery query) {
     List<Place> rooms =
         store.rooms(
@@ -81,7 +83,7 @@ final class Selector {
     return readings;
   }
 
-  /** Nothing when no message can fit. */
+  /** Returns empty if no message can match. */
   private Optional<Selection> select(SearchQuery query) {
     query.filters().forEach(this::add);
     Set<RoomId> where =
@@ -134,7 +136,7 @@ final class Selector {
     }
   }
 
-  /** Several mean the closest. */
+  /** Of several bounds, the narrowest applies. */
   private void between(boolean before, Instant moment) {
     if (before) {
       end = end == null || moment.isBefore(end) ? moment : end;
@@ -144,8 +146,8 @@ final class Selector {
   }
 
   /**
-   * Rooms of just that name, else those that have it in theirs. Names with commas are the same in
-   * any order, as those of people in a group are.
+   * Returns the rooms with exactly this name, or otherwise those whose name contains it.
+   * Comma-separated names, such as the members of a group, match in any order.
    */
   private Set<RoomId> called(String name) {
     Set<String> wanted = pieces(name);

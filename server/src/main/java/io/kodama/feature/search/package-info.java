@@ -1,6 +1,6 @@
 /**
- * Messages by what they say: {@link io.kodama.finding.Indexer} follows the store and fills the
- * index, {@link io.kodama.finding.Finder} answers with the rights of the moment.
+ * Full-text search. {@link io.kodama.finding.Indexer} keeps the index in sync with the store, and
+ * {@link io.kodama.finding.Finder} runs queries with the user's current permissions.
  */
 @NullMarked
 package io.kodama.feature.search;

@@ -7,11 +7,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What operators look for in the log: who came, who was refused, who may do more than before. Other
- * programs read these lines too ({@code docs/security.md}), so their wording stays. Nothing stands
- * in them that somebody could write a line of their own with: user names are letters, digits and
- * {@code . _ -}, and of a name that nobody has nothing is said, as it may be a password that was
- * typed into the wrong field.
+ * Logs security events: failed sign-ins, new accounts and new administrators. External tools parse
+ * these lines ({@code docs/security.md}), so their wording must not change.
+ *
+ * <p>Log injection is not possible, because usernames contain only letters, digits and {@code . _
+ * -}. An unknown username is never logged, because it may be a password typed into the wrong field.
  */
 public final class AccountLog {
 
@@ -23,7 +23,7 @@ public final class AccountLog {
     LOG.info("failed sign-in from {}, {}", from(call), userExists ? "user " + username : "no user");
   }
 
-  /** A wrong current password of who wanted to change it. */
+  /** Logs a password change that failed because the current password was wrong. */
   static void failedChange(Call call) {
     LOG.info("failed change of the password from {}, by {}", from(call), who(call));
   }

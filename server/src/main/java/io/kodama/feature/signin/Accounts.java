@@ -37,8 +37,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signing up, in, on and out. Names and passwords given here have passed {@link AccountRules}.
- * Thread-safe; blocks; virtual threads only.
+ * Handles registration, sign-in, token refresh and sign-out. Names and passwords must already
+ * satisfy {@link AccountRules}. Thread-safe and blocking; call only on virtual threads.
  */
 public final class Accounts {
 
@@ -54,7 +54,7 @@ public final class Accounts {
   private final InstantSource clock;
 
   /**
-   * @param ids new ids, unique in the system; of users and of families of refresh tokens
+   * @param ids generates system-wide unique ids for users and refresh token families
    */
   public Accounts(
       PostgresDatabase database,
@@ -84,12 +84,14 @@ public final class Accounts {
     return registrations.admits(admission, clock.instant());
   }
 
-  /** Creates a user and signs in, whoever it is. */
+  /** Creates a user and signs in, regardless of the registration policy. */
   public SignUp register(String username, String displayName, String password, Origin origin) {
     return register(new AccountName(username, displayName), password, origin, new Admission.Open());
   }
 
-  /** The same for who comes by a right, which is looked at before any work is done. */
+  /**
+   * Creates a user and signs in. The registration grant is checked before the password is hashed.
+   */
   public SignUp register(AccountName profile, String password, Origin origin, Admission admission) {
     if (!admits(admission)) {
       return new SignUp.NotAdmitted();
@@ -101,7 +103,7 @@ public final class Accounts {
     };
   }
 
-  /** The same for who has made a passkey and needs no password. */
+  /** Creates a user with a passkey instead of a password, and signs in. */
   public SignUp register(
       UserId id, AccountName profile, NewPasskey passkey, Origin origin, Admission admission) {
     Instant now = clock.instant();
@@ -158,17 +160,17 @@ public final class Accounts {
                     .orElseGet(() -> new SignIn.Refused(true)));
   }
 
-  /** Whether this is the user's password. */
+  /** Verifies the user's password. */
   public PasswordHasher.Verdict check(UserId id, String password) {
     return passwords.check(password, credentials(id).orElse(null));
   }
 
-  /** Whether the user can sign in with a password. */
+  /** Returns whether the user has a password. */
   public boolean hasPassword(UserId id) {
     return credentials(id).map(Credentials::passwordHash).isPresent();
   }
 
-  /** Chooses the first password of a user who has none; revokes all other credentials. */
+  /** Sets the first password of a user who has none, and revokes all other credentials. */
   public PasswordChange choosePassword(UserId id, String next, Credential kept) {
     return credentials(id)
         .filter(credentials -> credentials.passwordHash() == null)
@@ -181,34 +183,34 @@ public final class Accounts {
   }
 
   /**
-   * Exchanges a refresh token. Using it again ends the whole family, except for who repeats the
-   * exchange because its answer was lost.
+   * Exchanges a refresh token. Reusing one revokes its whole family, unless the client is retrying
+   * after a lost response.
    */
   public Renewal refresh(String refreshToken) {
     return signIns.renew(refreshToken);
   }
 
-  /** Ends the family of a refresh token; without effect for one that is not known. */
+  /** Revokes the family of a refresh token. Does nothing for an unknown token. */
   public void logout(String refreshToken) {
     tokens.revokeFamily(Secrets.hash(refreshToken), clock.instant());
   }
 
-  /** The user's sign-ins that last, the one used last first. */
+  /** Returns the user's active sessions, most recently used first. */
   public List<TokenStore.SignIn> signIns(UserId user) {
     return tokens.signIns(user, clock.instant());
   }
 
-  /** Ends a sign-in of the user; false when there is none like it. */
+  /** Revokes one of the user's sessions. Returns false if it does not exist. */
   public boolean signOut(UserId user, long signInId) {
     return tokens.revokeSignIn(user, signInId, clock.instant());
   }
 
-  /** Whether a user ever signed in from that network. */
+  /** Returns whether the user has ever signed in from this network. */
   public boolean isKnown(String username, String network) {
     return tokens.hasSignedInFrom(username, network);
   }
 
-  /** Whether a user ever signed in on that device. */
+  /** Returns whether the user has ever signed in on this device. */
   public boolean isKnown(String username, DeviceId device) {
     return tokens.hasSignedInOn(username, device);
   }
@@ -265,82 +267,80 @@ public final class Accounts {
     };
   }
 
-  /** What came of {@link #register}. */
+  /** The result of {@link #register}. */
   public sealed interface SignUp {
 
     /**
-     * @param rooms that the user is in by invitation
+     * @param rooms the rooms joined through the invitation
      */
     record Granted(Grant grant, List<RoomId> rooms) implements SignUp {}
 
-    /** The right to come is none, or is none any more. */
+    /** The registration grant is invalid or has expired. */
     record NotAdmitted() implements SignUp {}
 
-    /** Whatever the right to come is. */
+    /** A rejection that is independent of the registration grant. */
     sealed interface Refused extends SignUp {}
 
     record NameTaken() implements Refused {}
 
-    /** The password is among the first that anybody would try. */
+    /** The password is too common. */
     record CommonPassword() implements Refused {}
 
-    /** Too many passwords are being hashed at the moment. */
+    /** Too many passwords are being hashed. */
     record Busy() implements Refused {}
   }
 
-  /** What came of {@link #changePassword}. */
+  /** The result of {@link #changePassword}. */
   public enum PasswordChange {
     CHANGED,
-    /** The current password is another, or the user has none. */
+    /** The current password is wrong, or the user has none. */
     WRONG_PASSWORD,
-    /** The new one is among the first that anybody would try. */
+    /** The new password is too common. */
     COMMON_PASSWORD,
-    /** Too many passwords are being hashed at the moment. */
+    /** Too many passwords are being hashed. */
     BUSY
   }
 
-  /** What came of {@link #resetPassword}. */
+  /** The result of {@link #resetPassword}. */
   public sealed interface Reset {
 
     /**
-     * @param signIn as with the new password
+     * @param signIn the result of signing in with the new password
      */
     record Done(SignIn signIn) implements Reset {}
 
-    /** The code is not good, or not any more. */
+    /** The code is invalid or has expired. */
     record Refused() implements Reset {}
 
-    /** The password is among the first that anybody would try. */
+    /** The password is too common. */
     record CommonPassword() implements Reset {}
 
-    /** Too many passwords are being hashed at the moment. */
+    /** Too many passwords are being hashed. */
     record Busy() implements Reset {}
   }
 
-  /** What came of {@link #login}. */
+  /** The result of {@link #login}. */
   public sealed interface SignIn {
     record Granted(Grant grant) implements SignIn {}
 
     /**
-     * The password is right, and a code is needed too.
+     * The password is correct, but a two-factor code is also required.
      *
      * @param ticket for {@link SecondSteps#waiting}
      */
     record SecondStep(String ticket) implements SignIn {
 
-      /** Without the ticket. */
+      /** Omits the ticket. */
       @Override
       public String toString() {
         return "SecondStep[]";
       }
     }
 
-    /**
-     * No such user, or not that password; which of the two is nobody's business but the operator's.
-     */
+    /** The username is unknown or the password is wrong. Only the operator may learn which. */
     record Refused(boolean userExists) implements SignIn {}
 
-    /** Too many passwords are being hashed at the moment. */
+    /** Too many passwords are being hashed. */
     record Busy() implements SignIn {}
   }
 }

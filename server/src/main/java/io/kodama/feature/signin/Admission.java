@@ -10,52 +10,55 @@ import io.kodama.platform.config.TeamConfig.Registration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** By what right somebody makes an account. */
+/** The authorization under which an account is registered. */
 public sealed interface Admission {
 
-  /** Everybody may. */
+  /** Registration is open to everyone. */
   record Open() implements Admission {}
 
-  /** Nobody administers the server yet: who comes first does. */
+  /** The server has no administrator yet, so the first user becomes one. */
   record First() implements Admission {}
 
   /**
-   * By an invitation, which costs one of its uses and leads into its rooms.
+   * An invitation. Registering consumes one of its uses and joins its rooms.
    *
    * @param adminsOnly whether only invitations from administrators are accepted
    */
   record Invited(TokenHash code, boolean adminsOnly) implements Admission {}
 
-  /** What came of it. */
+  /** The result of a registration. */
   sealed interface Outcome {
 
     /**
-     * @param rooms that the user is in now
+     * The account was created.
+     *
+     * @param rooms the rooms that the user has joined
      */
     record Created(User user, List<RoomId> rooms) implements Outcome {}
 
     record NameTaken() implements Outcome {}
 
-    /** The account at a provider that was to open the new one opens another. */
+    /** The external identity is already linked to another account. */
     record IdentityTaken() implements Outcome {}
 
-    /** The right was none, or is none any more. */
+    /** The grant is invalid or no longer valid. */
     record NotAdmitted() implements Outcome {}
   }
 
   /**
-   * By what right somebody may come now. Nobody is kept from a server that has no administrator.
+   * Returns the grant under which a user may register now. Registration is always possible on a
+   * server without an administrator.
    *
-   * @param invite the code of an invitation, if any; who proves an address has one too
+   * @param invite an invitation code, or null; email verification also uses one
    */
   static Admission of(TeamConfig now, @Nullable String invite) {
     return of(now, invite, null);
   }
 
   /**
-   * The same for who has an account elsewhere.
+   * Returns the grant for a user with an external identity.
    *
-   * @param email an address of theirs that somebody else has verified, if any
+   * @param email the address verified by the identity provider, or null
    */
   static Admission of(TeamConfig now, @Nullable String invite, @Nullable String email) {
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Signing in, on and out. */
+/** Sign-in, password reset, token refresh and sign-out. */
 public final class AuthRoutes implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(AuthRoutes.class);

@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Makes accounts for others, whoever may register. Thread-safe; blocks. */
+/**
+ * Creates accounts on behalf of users, regardless of the registration policy. Thread-safe and
+ * blocking.
+ */
 public final class Enrolment {
 
   private static final Duration PASSWORD_WAIT = Duration.ofSeconds(30);
@@ -38,22 +41,25 @@ public final class Enrolment {
     this.clock = clock;
   }
 
-  /** What came of it. */
+  /** The result of creating an account. */
   public sealed interface Outcome {
     record Made(User user) implements Outcome {}
 
     record NameTaken() implements Outcome {}
 
     /**
-     * @param reason a sentence for whoever asked
+     * @param reason a user-facing message
      */
     record Invalid(String reason) implements Outcome {}
   }
 
   /**
-   * @param displayName null for the user name
-   * @param password null for none: they choose it by a {@link ResetCodes code}
-   * @param admin whether they administer the server; who has a password and comes first does anyway
+   * Creates an account.
+   *
+   * @param displayName null to use the username
+   * @param password null for none, in which case the user sets it with a {@link ResetCodes code}
+   * @param admin whether to make the user an administrator; the first user with a password becomes
+   *     one anyway
    */
   public Outcome make(
       String name,

@@ -20,9 +20,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives people what their groups at a provider lead to, and takes back what groups gave when they
- * have left those. What people came to otherwise stays: a room they were invited to, or left by
- * themselves; rights that an administrator gave them.
+ * Grants room memberships and the administrator role from a user's groups at an identity provider,
+ * and revokes them when the user leaves those groups. Other changes are preserved: rooms that the
+ * user was invited to or left, and rights granted by an administrator.
  */
 public final class GroupAccess {
 
@@ -39,9 +39,11 @@ public final class GroupAccess {
   }
 
   /**
-   * @param groups null when nothing is known of them: then all stays as it is
-   * @param before what they have given so far
-   * @return what they have given now
+   * Synchronizes the user's access with the groups.
+   *
+   * @param groups null if the groups are unknown, in which case nothing changes
+   * @param before the access previously granted through groups
+   * @return the access now granted through groups
    */
   Given apply(UserId user, @Nullable Groups groups, Given before, Actor by) {
     if (groups == null) {

@@ -36,9 +36,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signing in by an account at a company's provider. Such an account opens one here only after its
- * person, signed in to both, or an administrator has said so, or by making a new one: the same name
- * or address on both sides means nothing. Thread-safe; blocks; virtual threads only.
+ * Signs users in with external identities. An identity is linked to an account only by a user who
+ * is signed in to both, by an administrator, or by registering a new account. A matching name or
+ * email address is never sufficient. Thread-safe and blocking; call only on virtual threads.
  */
 public final class Identities {
 
@@ -75,7 +75,7 @@ public final class Identities {
   }
 
   /**
-   * Issues a ticket that proves an external identity for some minutes.
+   * Issues a ticket that proves an external identity for a few minutes.
    *
    * @param owner the user that the identity is linked to; null if there is none yet
    */
@@ -96,7 +96,7 @@ public final class Identities {
         : tickets.issue(Purpose.IDENTITY, claims, owner);
   }
 
-  /** Who that is; nothing for one that is not good. */
+  /** Returns the identity in a ticket, or empty if the ticket is invalid. */
   public Optional<OutsideAccount> read(String ticket) {
     return tickets
         .read(Purpose.IDENTITY, ticket)
@@ -119,14 +119,14 @@ public final class Identities {
                         : null));
   }
 
-  /** Uses a ticket up; false when it was before. */
+  /** Consumes a ticket. Returns false if it was already used. */
   public boolean spend(String ticket) {
     return tickets.spend(ticket);
   }
 
   /**
-   * Whose account it opens. Where an administrator has said that of its subject or address, it does
-   * from now on; an address counts only when the provider has verified it.
+   * Finds the linked account. A pending link that an administrator created for the subject or email
+   * address is completed now. An address matches only if the identity provider has verified it.
    */
   public Optional<Link> find(OutsideAccount account) {
     return store
@@ -137,7 +137,9 @@ public final class Identities {
                     identity(account), new Actor(null, account.provider(), ""), clock.instant()));
   }
 
-  /** Has the first who comes from a provider with that address or subject open an account. */
+  /**
+   * Creates a pending link, which the first sign-in with this subject or email address completes.
+   */
   public Linked expect(
       UserId user, String provider, @Nullable String subject, @Nullable String email, Actor by) {
     Instant now = clock.instant();
@@ -149,21 +151,21 @@ public final class Identities {
     return store.expectedFor(user);
   }
 
-  /** Signs in whom it opens. Nothing for who is deactivated. */
+  /** Starts a session. Returns empty if the user is deactivated. */
   public Optional<Grant> signIn(UserId user, Origin origin) {
     return users.find(user).flatMap(found -> signIns.begin(found, origin));
   }
 
   /**
-   * Notes that it was used.
+   * Records a sign-in with the identity.
    *
-   * @param given what groups there have led to, this time included
+   * @param given the access granted through groups, including by this sign-in
    */
   public void used(Link link, OutsideAccount account, Given given) {
     store.used(link.id(), account.label(), given, clock.instant());
   }
 
-  /** Makes a new account that it opens. */
+  /** Creates an account that is linked to the identity. */
   public SignUp register(
       AccountName profile, OutsideAccount account, Origin origin, Admission admission) {
     Instant now = clock.instant();
@@ -178,7 +180,7 @@ public final class Identities {
     };
   }
 
-  /** Has it open a user's account from now on. */
+  /** Links the identity to a user. */
   public Linked link(UserId user, OutsideAccount account, Actor by) {
     return store.link(user, identity(account), by, clock.instant());
   }
@@ -201,20 +203,20 @@ public final class Identities {
     return store.unlink(user, id, by, clock.instant());
   }
 
-  /** What came of {@link #register}; who was created can sign in then. */
+  /** The result of {@link #register}. A created user can then sign in. */
   public sealed interface SignUp {
 
     /**
-     * @param rooms that the user is in by invitation
+     * @param rooms the rooms joined through the invitation
      */
     record Created(UserId userId, List<RoomId> rooms) implements SignUp {}
 
     record NameTaken() implements SignUp {}
 
-    /** It opens another account. */
+    /** The identity is linked to another account. */
     record IdentityTaken() implements SignUp {}
 
-    /** The right to come is none, or is none any more. */
+    /** The registration grant is invalid or has expired. */
     record NotAdmitted() implements SignUp {}
   }
 }

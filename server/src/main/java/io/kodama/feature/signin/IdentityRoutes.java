@@ -40,9 +40,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Signing in at a company's provider. Whoever comes back from there gets a ticket that says who
- * they are, and with it signs in, makes an account, or has it open the account they are signed in
- * to.
+ * Single sign-on with OpenID Connect. A user who returns from the identity provider receives a
+ * ticket that proves the external identity. With it the user can sign in, register, or link the
+ * identity to the current account.
  */
 public final class IdentityRoutes implements Routes {
 
@@ -103,7 +103,8 @@ public final class IdentityRoutes implements Routes {
       @Nullable String issuer) {}
 
   /**
-   * @param known whether it opens an account; otherwise the names are suggestions for one
+   * @param known whether the identity is linked to an account; if not, the names are suggestions
+   *     for a new one
    */
   record Confirmed(String identity, boolean known, String username, String displayName) {}
 
@@ -116,7 +117,7 @@ public final class IdentityRoutes implements Routes {
       @Nullable String deviceId,
       @Nullable String invite) {}
 
-  /** With the {@link PasswordProof.Proof} of who the caller is. */
+  /** Includes the fields of {@link PasswordProof.Proof} to reauthenticate the caller. */
   public record Linking(
       @Nullable String identity,
       @Nullable String password,

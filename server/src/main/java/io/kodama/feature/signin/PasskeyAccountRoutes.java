@@ -19,7 +19,7 @@ import io.kodama.model.RoomId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Making an account with a passkey, and without a password. */
+/** Registers accounts with a passkey instead of a password. */
 public final class PasskeyAccountRoutes implements Routes {
 
   private final Passkeys passkeys;
@@ -62,7 +62,10 @@ public final class PasskeyAccountRoutes implements Routes {
       @Nullable String deviceId,
       @Nullable String invite) {}
 
-  /** Refuses what would be refused later: by then the device would keep a passkey for nothing. */
+  /**
+   * Rejects early what registration would reject, so that the device does not store an unusable
+   * passkey.
+   */
   private Answer prepare(Call call) {
     Wanted body = call.body(Wanted.class);
     String username = Fields.newUsername(body.username());

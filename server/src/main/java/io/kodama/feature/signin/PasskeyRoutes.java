@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Signing in with a passkey; making and removing them. */
+/** Signs users in with passkeys, and adds and removes passkeys. */
 public final class PasskeyRoutes implements Routes {
 
   private final Passkeys passkeys;
@@ -74,7 +74,7 @@ public final class PasskeyRoutes implements Routes {
   public record Signed(
       @Nullable String ticket, @Nullable String credential, @Nullable String deviceId) {}
 
-  /** What a browser made, by the ticket that it was asked with. */
+  /** A credential created by the browser, with the ticket of its challenge. */
   public record NewKey(@Nullable String ticket, @Nullable String credential) {}
 
   record PasskeyView(

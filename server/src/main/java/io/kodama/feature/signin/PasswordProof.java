@@ -11,9 +11,9 @@ import io.kodama.model.UserId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks who is signed in for their password once more, before they change how they sign in: whoever
- * finds an open session must not be able to lock its owner out, or to let others in for good. Who
- * has no password but a passkey uses that.
+ * Reauthenticates a signed-in user before a change of sign-in methods, so that a hijacked session
+ * cannot lock out the owner or gain permanent access. A user without a password reauthenticates
+ * with a passkey.
  */
 public final class PasswordProof {
 
@@ -33,19 +33,19 @@ public final class PasswordProof {
   }
 
   /**
-   * @param password empty for none
-   * @param ticket of {@code POST /auth/passkeys/options}
-   * @param credential what the passkey made of that; null for no passkey
+   * @param password empty if the user has none
+   * @param ticket from {@code POST /auth/passkeys/options}
+   * @param credential the passkey assertion for that ticket, or null
    */
   public record Proof(
       @Nullable String password, @Nullable String ticket, @Nullable String credential) {}
 
   /**
-   * Whether the caller has no password to tell, and is who they say: by a passkey, or because they
-   * came through a provider and have nothing else. Who came through an application has none either,
-   * and no say in how they sign in.
+   * Returns whether the caller has no password and is verified by other means: a passkey, or a
+   * session of a user whose only sign-in method is an identity provider. Users provisioned by an
+   * application also have no password, but may not change how they sign in.
    *
-   * @throws Problem when a passkey is needed and is not shown
+   * @throws Problem if a passkey is required and missing or invalid
    */
   boolean hasNone(Call call) {
     UserId user = call.userId();
@@ -71,9 +71,9 @@ public final class PasswordProof {
   }
 
   /**
-   * Returns for who has told their password, and for who has none and says so by an empty one.
+   * Requires the correct password, or an empty one from a verified user who has none.
    *
-   * @throws Problem for anybody else
+   * @throws Problem otherwise
    */
   void require(Call call) {
     String password = Fields.required(call.body(Proof.class).password(), "password");

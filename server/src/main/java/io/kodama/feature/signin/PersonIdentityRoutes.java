@@ -25,10 +25,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Which accounts at companies' providers open somebody's account, for administrators to say and to
- * end.
- */
+/** Lets administrators list, link and unlink a user's external identities. */
 public final class PersonIdentityRoutes implements Routes {
 
   private static final int MAX_SUBJECT = 255;
@@ -56,8 +53,9 @@ public final class PersonIdentityRoutes implements Routes {
       @Nullable String providerId, @Nullable String subject, @Nullable String email) {}
 
   /**
-   * @param label what the person is called there; of who has not come yet, what they are known by
-   * @param expected whether nobody has come by it yet
+   * @param label the user's name at the identity provider; for a pending link, the subject or email
+   *     address
+   * @param expected whether the link is pending, that is, not yet used to sign in
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record IdentityView(

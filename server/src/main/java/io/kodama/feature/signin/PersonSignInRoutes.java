@@ -18,10 +18,10 @@ import io.kodama.model.UserId;
 import java.time.InstantSource;
 import java.util.List;
 
-/** Where somebody is signed in, for administrators to see and to end. */
+/** Lets administrators list and revoke a user's sessions. */
 public final class PersonSignInRoutes implements Routes {
 
-  /** What an administrator asks with is not one of the sign-ins that are shown as their own. */
+  /** Matches no session, so none is marked as current. */
   private static final long NONE = 0;
 
   private final Accounts accounts;

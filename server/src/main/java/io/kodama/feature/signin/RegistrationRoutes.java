@@ -25,7 +25,7 @@ import io.kodama.platform.config.TeamConfig.Registration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Who may come, and how they do: the first person of a server, the invited, and everybody. */
+/** Registration: initial server setup, registration by invitation, and open registration. */
 public final class RegistrationRoutes implements Routes {
 
   private final Accounts accounts;
@@ -64,7 +64,7 @@ public final class RegistrationRoutes implements Routes {
       @Nullable String invite) {}
 
   /**
-   * @param name of the team
+   * @param name the team name
    */
   public record FirstAccount(
       @Nullable String username,
@@ -86,10 +86,11 @@ public final class RegistrationRoutes implements Routes {
   }
 
   /**
-   * @param first whether nobody administers the server yet
-   * @param email whether links go by e-mail, to who forgot their password for one
-   * @param emailDomains whose addresses open an account, by {@code POST /auth/register/letter}
-   * @param fixed what the first person need not say, because files or environment do
+   * @param first whether the server has no administrator yet
+   * @param email whether the server can email links, such as for a password reset
+   * @param emailDomains the domains whose addresses may register through {@code POST
+   *     /auth/register/letter}
+   * @param fixed the setup fields that are already set by configuration files or the environment
    */
   record Door(
       String name,
@@ -112,7 +113,7 @@ public final class RegistrationRoutes implements Routes {
             first ? SettingsUpdate.names(rules.fixed()) : List.of()));
   }
 
-  /** Of several who do this at once, one is let in. */
+  /** Creates the first administrator. Only one of several concurrent requests succeeds. */
   private Answer setUp(Call call) {
     limits.registrationFrom(call);
     FirstAccount body = call.body(FirstAccount.class);

@@ -127,7 +127,7 @@ public final class RegistrationStore {
     }
   }
 
-  /** Whether that right is one now. */
+  /** Returns whether a registration grant is currently valid. */
   public boolean admits(Admission admission, Instant now) {
     return switch (admission) {
       case Admission.Open() -> true;

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A code after the password: to set it up, to sign in with it, and to do without it again. */
+/** Two-factor authentication: enrollment, sign-in with a code, and disabling it. */
 public final class SecondStepRoutes implements Routes {
 
   private final SecondSteps secondSteps;
@@ -76,7 +76,7 @@ public final class SecondStepRoutes implements Routes {
   public record Typed(@Nullable String ticket, @Nullable String code) {}
 
   /**
-   * @param password whether there is one, after which a code could be asked for
+   * @param password whether the user has a password, which two-factor authentication requires
    */
   record State(boolean on, int recoveryCodes, boolean password) {}
 

@@ -13,27 +13,28 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Slows down who guesses passwords, without keeping anybody out. Every network has an allowance,
- * and every user name has one for the whole world. Once either is used up,
+ * Throttles password guessing without locking out legitimate users. Each network has a rate limit,
+ * and each username has a global one. When either is exhausted:
  *
  * <ul>
- *   <li>a device on which the user has signed in before has an allowance of its own,
- *   <li>and so has, when only the name's is used up, a network from which they have;
- *   <li>from anywhere else a few tries are left for that name: enough for its owner on a new phone
- *       in a new place, and too few for guessing from many places.
+ *   <li>A device on which the user has signed in before has a separate limit.
+ *   <li>If only the username's limit is exhausted, so does a network from which the user has signed
+ *       in.
+ *   <li>Any other location gets a few attempts for that username: enough for its owner on a new
+ *       device in a new place, but too few for distributed guessing.
  * </ul>
  *
- * Blocks for a moment; throws the {@link Problem} to answer.
+ * Blocks briefly, and throws a {@link Problem} when a limit is exceeded.
  */
 public final class SignInLimits {
 
-  /** For each {@link ClientAddress#site} and name that is under attack. */
+  /** The limit per {@link ClientAddress#site} for a username that is under attack. */
   private static final Rate STRANGERS = new Rate(6, Duration.ofHours(1), 3);
 
-  /** Codes after the password, for each user. */
+  /** Two-factor codes per user. */
   private static final Rate CODES = new Rate(10, Duration.ofHours(1), 10);
 
-  /** Of lines in the log for each network, which an attacker could fill otherwise. */
+  /** Log lines per network, so that an attacker cannot flood the log. */
   private static final Rate LINES = Rate.perMinute(1, 1);
 
   private final Limits limits;
@@ -41,7 +42,7 @@ public final class SignInLimits {
   private final Accounts accounts;
 
   /**
-   * @param rate of sign-ins and registrations, for each network and each user name
+   * @param rate the limit for sign-ins and registrations, per network and per username
    */
   public SignInLimits(Limits limits, Rate rate, Accounts accounts) {
     this.limits = limits;
@@ -49,25 +50,25 @@ public final class SignInLimits {
     this.accounts = accounts;
   }
 
-  /** One registration, before anything is known of it. */
+  /** Counts a registration attempt against the caller's network. */
   public void registrationFrom(Call call) {
     require(ofNetwork(call), call);
   }
 
-  /** One registration under a name. */
+  /** Counts a registration attempt against a username. */
   void registrationAs(String username, Call call) {
     require(ofName(username, null, call), call);
   }
 
-  /** One sign-in under a name that nobody can have. */
+  /** Counts a sign-in attempt with an invalid username. */
   void signInAsNobody(Call call) {
     require(ofNetwork(call), call);
   }
 
   /**
-   * One sign-in.
+   * Counts a sign-in attempt.
    *
-   * @param device the one that the client says it is
+   * @param device the device id claimed by the client
    */
   void signIn(String username, @Nullable DeviceId device, Call call) {
     Decision decision =
@@ -80,9 +81,9 @@ public final class SignInLimits {
   }
 
   /**
-   * One code after the password. There are a million, and three are good at a time: this leaves who
-   * knows the password a chance of less than one in a thousand a day. The owner's networks have an
-   * allowance of their own.
+   * Counts a two-factor code attempt. Three of a million codes are valid at a time, so an attacker
+   * who knows the password has less than a 0.1% chance per day. The user's known networks have a
+   * separate limit.
    */
   void secondStep(String username, Call call) {
     String network = network(call);
@@ -94,7 +95,7 @@ public final class SignInLimits {
     require(passes ? new Decision.Allowed() : decision, call);
   }
 
-  /** API keys are not held to the allowance of their network. */
+  /** API keys are exempt from the network limit. */
   private Decision ofNetwork(Call call) {
     return switch (call.caller()) {
       case Caller.Application _ -> new Decision.Allowed();
@@ -116,7 +117,9 @@ public final class SignInLimits {
     return passes ? new Decision.Allowed() : decision;
   }
 
-  /** Whether the user signed in on this device before, and it has tries left. */
+  /**
+   * Returns whether the user has signed in on this device before and the device has attempts left.
+   */
   private boolean isKnown(String username, @Nullable DeviceId device) {
     return device != null
         && accounts.isKnown(username, device)

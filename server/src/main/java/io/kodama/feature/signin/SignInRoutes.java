@@ -20,7 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Where a user is signed in, and how to end that; the password. */
+/** Lists and revokes the caller's sessions, and changes the password. */
 public final class SignInRoutes implements Routes {
 
   private final Accounts accounts;
@@ -68,7 +68,7 @@ public final class SignInRoutes implements Routes {
 
   record SignIns(List<SignInView> signIns) {}
 
-  /** With the {@link PasswordProof.Proof} of who has no password yet. */
+  /** Includes the fields of {@link PasswordProof.Proof} for a user who has no password yet. */
   public record NewPassword(
       @Nullable String password,
       @Nullable String newPassword,

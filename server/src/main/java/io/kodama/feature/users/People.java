@@ -17,8 +17,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * People as administrators look after them. Who may do what, and who is out, holds in this process
- * when a call returns, and in all others within a second. Thread-safe; blocks.
+ * Administers user accounts. A change of role or status takes effect in this process when the call
+ * returns, and in all others within a second. Thread-safe and blocking.
  */
 public final class People {
 
@@ -32,12 +32,12 @@ public final class People {
     this.clock = clock;
   }
 
-  /** By any part of a name or address, the newest first. */
+  /** Searches by any part of a name or email address, newest first. */
   public Slice<Person> page(String part, @Nullable String cursor, int limit) {
     return store.page(part, cursor, limit);
   }
 
-  /** Which of these addresses belong to somebody, in small letters. */
+  /** Returns the addresses that are already in use, keyed in lowercase. */
   public Map<String, Known> known(Collection<String> emails) {
     return store.known(emails, clock.instant());
   }
@@ -46,14 +46,14 @@ public final class People {
     Outcome outcome = store.change(user, change, by, clock.instant());
     if (outcome instanceof Outcome.Done(_, Standing standing)) {
       if (change.deactivated().isPresent()) {
-        revocations.refresh(); // the revoked sessions must be known before a reactivation is
+        revocations.refresh(); // load the revoked sessions before applying a reactivation
       }
       revocations.changed(standing);
     }
     return outcome;
   }
 
-  /** Takes a person's data away; their messages stay. */
+  /** Deletes a user's personal data. The user's messages are kept. */
   public Removed remove(UserId user, Actor by) {
     Removed removed = store.remove(user, by, clock.instant());
     if (removed instanceof Removed.Done(_, Standing standing)) {
@@ -62,7 +62,7 @@ public final class People {
     return removed;
   }
 
-  /** Deletes a user's messages, which may be many; to call it again goes on. */
+  /** Deletes all of a user's messages. Calling it again resumes an interrupted deletion. */
   public void deleteMessages(UserId user) {
     store.deleteMessages(user, clock.instant().truncatedTo(ChronoUnit.MILLIS));
   }

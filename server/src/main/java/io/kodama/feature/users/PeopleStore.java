@@ -33,7 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** People as administrators look after them. Each changing call is one transaction. */
+/** User administration. Each write is one transaction. */
 public final class PeopleStore {
 
   private static final Sql LIST = Sql.of("people", "list_people");
@@ -44,7 +44,7 @@ public final class PeopleStore {
 
   private static final Sql LOCK_USER = Sql.of("people", "lock_user");
 
-  /** Few enough that each transaction is over within some tens of milliseconds. */
+  /** Small enough that each transaction takes only tens of milliseconds. */
   private static final int MESSAGES_AT_ONCE = 500;
 
   private static final int PLACES_AT_ONCE = 1_000;
@@ -56,10 +56,10 @@ public final class PeopleStore {
   }
 
   /**
-   * People by any part of a name or address, without regard to case, the newest first. Programs are
-   * found by name, and do not stand among all.
+   * Lists users whose name or email address contains a text, ignoring case, newest first. Bots are
+   * found by name but omitted from the unfiltered list.
    *
-   * @throws UnknownCursorException when the cursor is none that an earlier page gave out
+   * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
   public Slice<Person> page(String part, @Nullable String cursor, int limit) {
     long before = Keyset.before(cursor);
@@ -88,7 +88,7 @@ public final class PeopleStore {
         row.getBoolean(9));
   }
 
-  /** Which of these addresses belong to somebody, in small letters. */
+  /** Returns the status of each of these lowercase email addresses that is in use. */
   public Map<String, Known> known(Collection<String> emails, Instant now) {
     return database.autocommit(
         "find known addresses",
@@ -107,8 +107,8 @@ public final class PeopleStore {
   }
 
   /**
-   * Changes what is not empty. Who is deactivated is signed out everywhere, and what they gave out
-   * is good for nothing any more.
+   * Updates the fields that are present. Deactivating a user ends all of the user's sessions and
+   * revokes the credentials that the user issued.
    */
   public Outcome change(UserId user, Change change, Actor by, Instant now) {
     return database.transact(
@@ -138,7 +138,7 @@ public final class PeopleStore {
             UserStore.rename(connection, user, change.displayName().get());
           }
           if (deactivated != before.deactivated()) {
-            // Also on reactivation: nothing that was issued in between may start to work.
+            // Also on reactivation, so that credentials issued in between do not become valid.
             CredentialRevocation.revokeAll(connection, user, Credential.NONE, now);
           }
           Person after = lock(connection, user).orElseThrow();
@@ -148,9 +148,8 @@ public final class PeopleStore {
   }
 
   /**
-   * Takes a person's data away: name, address, password, sign-ins, places in groups and channels.
-   * What is left is a user without a name, whose messages stay where they are. To remove them again
-   * changes nothing.
+   * Erases a user's name, email address, password, sessions, and group and channel memberships. An
+   * anonymous user remains, and the messages are kept. Idempotent.
    */
   public Removed remove(UserId user, Actor by, Instant now) {
     return database.transact(
@@ -181,8 +180,8 @@ public final class PeopleStore {
   }
 
   /**
-   * Deletes all messages of a user, some hundreds at a time; returns when none is left, and goes on
-   * where it was interrupted when it is called again.
+   * Deletes all messages of a user in batches of a few hundred, and returns when none is left.
+   * Calling it again after an interruption resumes the work.
    */
   public void deleteMessages(UserId user, Instant now) {
     List<RoomId> rooms =
@@ -207,7 +206,7 @@ public final class PeopleStore {
     }
   }
 
-  /** Nothing knows where they lie: the whole room is looked through. */
+  /** The external store has no index by author, so this scans the whole room. */
   private void deleteRemote(Remote remote, RoomId room, UserId user, Instant now) {
     Part part = Part.none(room);
     do {
@@ -226,7 +225,10 @@ public final class PeopleStore {
     } while (part.messages().size() == PLACES_AT_ONCE);
   }
 
-  /** Those who administer the server; until the transaction ends nobody else stops doing so. */
+  /**
+   * Returns the server's administrators and locks their rows, so that no concurrent transaction can
+   * demote them.
+   */
   private static List<UserId> lockAdmins(Connection connection) throws SQLException {
     try (Query statement = LOCK_ADMINS.on(connection)) {
       return statement.all(row -> new UserId(row.getLong(1)));
@@ -276,18 +278,19 @@ public final class PeopleStore {
     }
   }
 
-  /** What is known of an address. */
+  /** How an email address is in use. */
   public enum Known {
     HAS_ACCOUNT,
-    /** An invitation that is good went there. */
+    /** A valid invitation was sent to the address. */
     INVITED
   }
 
   /**
+   * A user as administrators see it.
+   *
    * @param email null for none
-   * @param lastUsedAt when they signed in last, or a device of theirs renewed its sign-in; null
-   *     when not known
-   * @param bot whether it is a program's account
+   * @param lastUsedAt the last sign-in or session refresh; null if unknown
+   * @param bot whether it is a bot account
    */
   public record Person(
       User user,
@@ -297,7 +300,9 @@ public final class PeopleStore {
       boolean bot) {}
 
   /**
-   * @param email an empty text for none
+   * The fields to update.
+   *
+   * @param email an empty string removes the address
    */
   public record Change(
       Optional<String> displayName,
@@ -305,29 +310,29 @@ public final class PeopleStore {
       Optional<Boolean> admin,
       Optional<Boolean> deactivated) {}
 
-  /** What came of a change. */
+  /** The result of an update. */
   public sealed interface Outcome {
 
     record Done(Person person, Standing standing) implements Outcome {}
 
-    /** Nobody would administer the server any more; nothing was changed. */
+    /** The server would have no administrator left; nothing was changed. */
     record LastAdmin() implements Outcome {}
 
-    /** A program administers nothing; nothing was changed. */
+    /** A bot cannot be an administrator; nothing was changed. */
     record IsBot() implements Outcome {}
 
     record Unknown() implements Outcome {}
   }
 
-  /** A room that a removed person was in. */
+  /** A room from which a deleted user was removed. */
   public record Departure(RoomId room, RoomStore.Removed outcome) {}
 
-  /** What came of {@link #remove}. */
+  /** The result of {@link #remove}. */
   public sealed interface Removed {
 
     record Done(List<Departure> left, Standing standing) implements Removed {}
 
-    /** Nobody would administer the server any more; nothing was changed. */
+    /** The server would have no administrator left; nothing was changed. */
     record LastAdmin() implements Removed {}
 
     record Unknown() implements Removed {}

@@ -27,18 +27,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pictures of people. Whoever knows the address of one may see it, so that pages can show it; it
- * cannot be guessed, and is another one for another picture.
+ * Manages avatars. They are served without authentication so that web pages can display them. An
+ * avatar's URL is unguessable and changes when the image is replaced.
  */
 public final class PictureRoutes implements Routes {
 
-  /** A photograph as phones take them. */
+  /** Large enough for a phone photo. */
   public static final int MAX_BODY = 12 * 1024 * 1024;
 
   private static final int ID_BYTES = 16;
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** A picture never changes, and browsers need not ask again; nobody else should keep it. */
+  /**
+   * Avatars are immutable, so browsers can cache them without revalidation. Shared caches must not
+   * store them.
+   */
   private static final Map<String, String> HEADERS =
       Map.of(
           "Cache-Control", "private, max-age=31536000, immutable",

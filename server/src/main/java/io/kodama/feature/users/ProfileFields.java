@@ -21,13 +21,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What people tell of themselves, checked, as {@link Fields} does. */
+/** Validates profile fields, in the manner of {@link Fields}. */
 final class ProfileFields {
 
-  /** In code points. */
   private static final int MAX_READING = 64;
 
-  /** In code points. */
   private static final int MAX_STATUS = 100;
 
   private static final Duration LONGEST_STATUS = Duration.ofDays(366);
@@ -38,17 +36,17 @@ final class ProfileFields {
 
   private ProfileFields() {}
 
-  /** What somebody does now, as it is sent; an empty one for nothing. */
+  /** A custom status in a request. An empty object clears it. */
   record StatusFields(@Nullable String emoji, @Nullable String text, @Nullable String until) {}
 
-  /** When somebody works, as it is sent; an empty one for never. */
+  /** Working hours in a request. An empty object clears them. */
   record HoursFields(
       @Nullable List<@Nullable Integer> days,
       @Nullable String from,
       @Nullable String to,
       @Nullable String timeZone) {}
 
-  /** How a name is said; an empty text for none. */
+  /** Validates the phonetic reading of a name. An empty string means none. */
   static String reading(String text) {
     String reading = VisibleText.name(Normalization.of(text, Normalizer.Form.NFKC));
     boolean wellFormed =

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a person's data away, on a connection. */
+/** Erases a user's data. Bound to one connection. */
 final class Removal {
 
   private static final Sql ROOMS = Sql.of("people", "rooms_to_leave");
@@ -32,7 +32,9 @@ final class Removal {
   private final UserId user;
 
   /**
-   * @param remote null where all messages lie in the database
+   * Creates an instance.
+   *
+   * @param remote null if all messages are in the database
    */
   Removal(Connection connection, @Nullable Remote remote, UserId user) {
     this.connection = connection;
@@ -40,7 +42,7 @@ final class Removal {
     this.user = user;
   }
 
-  /** Leaves every group and channel, which pass to others where the user owned them. */
+  /** Removes the user from all groups and channels. Those that the user owned get a new owner. */
   List<Departure> leaveRooms(Instant now) throws SQLException {
     List<Departure> left = new ArrayList<>();
     for (RoomId room : rooms(ROOMS)) {
@@ -50,7 +52,7 @@ final class Removal {
     return left;
   }
 
-  /** The rooms that the user is or was in. */
+  /** Returns the rooms of which the user is or was a member. */
   List<RoomId> roomsEver() throws SQLException {
     return rooms(ROOMS_EVER);
   }
@@ -62,7 +64,7 @@ final class Removal {
     }
   }
 
-  /** What is left is who wrote which message, without a name. */
+  /** Anonymizes the user. Only the user ID on messages remains. */
   void forget() throws SQLException {
     for (Sql sql : List.of(FORGET, FORGET_TRACES)) {
       try (Query statement = sql.on(connection)) {
@@ -72,7 +74,7 @@ final class Removal {
     }
   }
 
-  /** Deletes some messages of a room; returns how many. */
+  /** Deletes a batch of the user's messages in a room and returns their number. */
   int deleteMessages(RoomId room, int limit, Instant now) throws SQLException {
     List<Wanted> deletions;
     try (Query statement = SOME_MESSAGES.on(connection)) {
@@ -85,7 +87,7 @@ final class Removal {
     return deletions.size();
   }
 
-  /** Deletes those of some messages that the user wrote. */
+  /** Deletes the given messages that the user wrote. */
   void delete(List<Message> messages, Instant now) throws SQLException {
     List<Wanted> deletions =
         messages.stream()

@@ -19,10 +19,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists of people who are to be invited, read before anything happens. */
+/** Previews an uploaded list of users before any invitation is sent. */
 public final class RosterRoutes implements Routes {
 
-  /** In bytes. */
   private static final int LONGEST = 1024 * 1024;
 
   private final People people;
@@ -37,13 +36,13 @@ public final class RosterRoutes implements Routes {
   }
 
   /**
-   * @param encoding how the list was read
+   * @param encoding the character encoding used to read the list
    */
   record Preview(String encoding, List<EntryView> people) {}
 
   /**
-   * @param line of the file, from 1
-   * @param leftOut why nobody is to be invited; absent for who is
+   * @param line the line number in the file, from 1
+   * @param leftOut why the entry will not be invited; absent if it will be
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record EntryView(long line, String name, @Nullable String email, @Nullable String leftOut) {}

@@ -8,7 +8,7 @@ import io.kodama.model.UserId;
 import java.time.Instant;
 
 /**
- * @param profile its fields are the user's
+ * @param profile serialized inline
  */
 public record Self(
     UserId userId,

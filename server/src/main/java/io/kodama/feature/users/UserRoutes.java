@@ -30,7 +30,7 @@ import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Users and whether they are online. */
+/** Serves user profiles, user search and presence. */
 public final class UserRoutes implements Routes {
 
   private static final Duration PRESENCE_WAIT = Duration.ofSeconds(2);

@@ -4,15 +4,18 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
 /**
- * Buffers that one file after the other uses: a new one for each lives just long enough to become
- * old, and the heap grows by all of them until it is collected as a whole. Any thread.
+ * A pool of buffers for file transfers. A new buffer per file would live just long enough to be
+ * promoted to the old generation and would grow the heap until a full collection. Thread-safe.
  */
 public final class Buffers {
 
-  /** How long each is, unless said otherwise. */
+  /** The default buffer size. */
   public static final int BYTES = 64 * 1024;
 
-  /** For a hundred files at once; more are made when they are needed, and not kept. */
+  /**
+   * Enough for about a hundred concurrent files. Further buffers are allocated on demand and not
+   * pooled.
+   */
   private static final int KEPT = 128;
 
   private final BlockingQueue<byte[]> free = new ArrayBlockingQueue<>(KEPT);
@@ -23,19 +26,19 @@ public final class Buffers {
   }
 
   /**
-   * @param length of each, in bytes
+   * @param length the size of each buffer, in bytes
    */
   public Buffers(int length) {
     this.length = length;
   }
 
-  /** A buffer, with what was written there last. */
+  /** Returns a buffer, which still contains its previous data. */
   public Loan lend() {
     byte[] buffer = free.poll();
     return new Loan(buffer == null ? new byte[length] : buffer);
   }
 
-  /** Who has it alone reads and writes there, until they close this. */
+  /** Grants exclusive use of a buffer until it is closed. */
   public final class Loan implements AutoCloseable {
 
     private final byte[] bytes;
@@ -48,10 +51,10 @@ public final class Buffers {
       return bytes;
     }
 
-    /** To be called once. */
+    /** Returns the buffer to the pool. Call only once. */
     @Override
     public void close() {
-      boolean _ = free.offer(bytes); // else there are enough of them
+      boolean _ = free.offer(bytes); // dropped if the pool is full
     }
   }
 }

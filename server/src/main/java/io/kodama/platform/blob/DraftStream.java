@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Writes a draft at the pace of the disk. The system would otherwise collect megabytes and write
- * them at once, and the database's next commit, that is a message, would wait behind all of them.
+ * Writes a temporary file and syncs it in small steps. Otherwise the operating system would buffer
+ * megabytes and flush them at once, delaying the database's next commit and therefore a message.
  */
 final class DraftStream extends OutputStream {
 
-  /** Little enough that a commit which comes meanwhile hardly waits. */
+  /** Small enough that a concurrent commit is barely delayed. */
   private static final int AT_ONCE = 256 << 10;
 
   private final FileChannel channel;
@@ -21,8 +21,8 @@ final class DraftStream extends OutputStream {
   private int waiting;
 
   /**
-   * @param draft is there, and empty
-   * @param turns of the disk
+   * @param draft an existing empty file
+   * @param turns the sync queue of its disk
    */
   DraftStream(Path draft, SyncTurns turns) throws IOException {
     this.channel = FileChannel.open(draft, StandardOpenOption.WRITE);
@@ -46,7 +46,7 @@ final class DraftStream extends OutputStream {
     }
   }
 
-  /** Without syncing the last bytes: who keeps the draft does. */
+  /** Does not sync the last bytes. The code that stores the file does that. */
   @Override
   public void close() throws IOException {
     channel.close();

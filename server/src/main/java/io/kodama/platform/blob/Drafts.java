@@ -11,23 +11,25 @@ import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Files on this machine that are still being written. Any thread; blocks. */
+/** Local temporary files that are still being written. Thread-safe and blocking. */
 public final class Drafts {
 
   private static final Logger LOG = LoggerFactory.getLogger(Drafts.class);
 
-  /** Nobody writes at one file for so long: an upload ends when it is silent for half a minute. */
+  /**
+   * No file is left unwritten for this long, because an upload is aborted after 30 idle seconds.
+   */
   private static final Duration ABANDONED = Duration.ofDays(2);
 
   private final Path folder;
   private final SyncTurns turns;
 
   /**
-   * Removes what a crash left there.
+   * Opens the folder and deletes files left by a crash.
    *
-   * @param folder is made when it is not there
-   * @param turns of the disk where it is
-   * @throws IOException when it cannot be used
+   * @param folder created if it does not exist
+   * @param turns the sync queue of its disk
+   * @throws IOException if the folder cannot be used
    */
   public Drafts(Path folder, SyncTurns turns) throws IOException {
     this.turns = turns;
@@ -49,17 +51,17 @@ public final class Drafts {
     }
   }
 
-  /** A new empty one. */
+  /** Creates an empty temporary file. */
   public Path add() throws IOException {
     return Files.createTempFile(folder, "", "");
   }
 
-  /** Writes one of them, which is empty, at the pace of the disk. */
+  /** Opens an empty temporary file for paced writing. */
   public OutputStream write(Path draft) throws IOException {
     return new DraftStream(draft, turns);
   }
 
-  /** How many bytes there is still room for. */
+  /** Returns the free disk space in bytes. */
   public long freeBytes() {
     try {
       return Files.getFileStore(folder).getUsableSpace();

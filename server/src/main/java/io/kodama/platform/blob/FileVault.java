@@ -6,50 +6,47 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * Where the bytes of files lie, each under its id, written once and never changed. Any thread;
- * blocks.
- */
+/** Stores the immutable content of files by id. Thread-safe and blocking. */
 public interface FileVault {
 
   /**
-   * A new empty file on this machine, to be written, looked at and then kept. Whoever asks for it
-   * removes it unless it is kept; what a crash leaves is removed later.
+   * Creates an empty local file to be written, inspected and then stored. The caller deletes it
+   * unless it is stored. Files left by a crash are cleaned up later.
    */
   Path newDraft() throws IOException;
 
   /**
-   * Writes a draft of {@link #newDraft} at the pace of the disk, so that messages do not wait for
-   * files. It is not synced when it is closed: {@link #keep} does that.
+   * Opens a file from {@link #newDraft} for paced writing, so that uploads do not delay messages.
+   * Closing does not sync it; {@link #keep} does.
    */
   OutputStream write(Path draft) throws IOException;
 
   /**
-   * Keeps a draft: when this returns it survives the death of any process and a loss of power.
+   * Stores a file. On return it survives a process crash or power loss.
    *
-   * @param draft of {@link #newDraft}; it is not there any more afterwards
+   * @param draft from {@link #newDraft}; it no longer exists afterwards
    */
   void keep(FileId id, Path draft) throws IOException;
 
   /**
-   * Keeps a smaller picture of a file beside it, under its width; it goes with the file. Whether it
-   * survives a loss of power does not matter: it comes first.
+   * Stores a thumbnail under the file's id and its width. It is deleted with the file. It is stored
+   * before the file and need not survive a power loss.
    */
   void keepPreview(FileId id, int width, Path draft) throws IOException;
 
   /**
-   * The file, to be read; empty when it was never kept, or removed since.
+   * Returns the file, or empty if it was never stored or has been deleted.
    *
-   * @throws IOException when nobody can say now
+   * @throws IOException if the store is unavailable
    */
   Optional<Source> find(FileId id) throws IOException;
 
-  /** The same for a smaller picture. */
+  /** Returns a thumbnail, or empty if it does not exist. */
   Optional<Source> findPreview(FileId id, int width) throws IOException;
 
-  /** Removes a file and its previews; one that is not there is as good as removed. */
+  /** Deletes a file and its thumbnails. Does nothing if it does not exist. */
   void remove(FileId id) throws IOException;
 
-  /** How many bytes a draft has room for. */
+  /** Returns the free space for temporary files, in bytes. */
   long freeBytes();
 }

@@ -9,23 +9,23 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
-/** The bytes of a kept file, to be read in whole or in part, as often as needed. Any thread. */
+/** The content of a stored file, which can be read repeatedly, whole or in ranges. Thread-safe. */
 public sealed interface Source {
 
-  /** In bytes. */
+  /** Returns the size in bytes. */
   long size();
 
   /**
-   * What begins at a byte and goes to the end of the file; whoever has read enough closes it. It
-   * needs the memory of a few buffers, however long it is.
+   * Opens a stream at an offset. The caller closes it after reading enough. It uses only a few
+   * buffers, whatever the length.
    *
    * @param from at most {@link #size}
-   * @param length how many bytes will be read; what comes after them may be missing
-   * @throws IOException when it cannot be read now, or was removed since it was found
+   * @param length the number of bytes that will be read; bytes beyond that may be unavailable
+   * @throws IOException if the file is unavailable or was deleted after it was found
    */
   InputStream read(long from, long length) throws IOException;
 
-  /** A file of this machine, which the kernel can copy to a socket by itself. */
+  /** A local file, which the kernel can copy directly to a socket. */
   record Local(Path path, long size) implements Source {
 
     @Override
@@ -35,15 +35,16 @@ public sealed interface Source {
     }
   }
 
-  /** What lies elsewhere and comes over the network. */
+  /** A file that is read over the network. */
   non-sealed interface Remote extends Source {
 
     /**
-     * An address at which anybody can read the file for an hour at least, without this server; the
-     * same when asked again within the hour. Empty where there are none. Does not block.
+     * Returns a presigned URL that allows reading the file without this server for at least an
+     * hour. The URL stays the same within an hour. Empty if presigned URLs are unavailable. Does
+     * not block.
      *
-     * @param contentType what the answer there says the file is
-     * @param disposition the answer's {@code Content-Disposition}
+     * @param contentType the response's {@code Content-Type}
+     * @param disposition the response's {@code Content-Disposition}
      */
     Optional<URI> link(String contentType, String disposition);
   }

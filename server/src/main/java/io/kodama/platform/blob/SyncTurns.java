@@ -12,19 +12,17 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Has the disk write one file at a time. What a hundred files bring at once would otherwise stand
- * in its queue together, and the database's next commit, that is a message, behind all of them. Any
- * thread; blocks.
+ * Serializes disk syncs. Otherwise a hundred concurrent files would fill the disk's queue and delay
+ * the database's next commit, and therefore a message. Thread-safe and blocking.
  *
- * <p>One thread asks the disk, and goes when nothing is asked for a while. It does not wait for
- * those who wait for it: on a busy machine each of them needs longer to wake than the disk to
- * write.
+ * <p>A single thread performs the syncs and exits when idle. It does not wait for callers to wake
+ * up, which on a busy machine takes longer than the write itself.
  */
 public final class SyncTurns {
 
   private static final long IDLE_SECONDS = 5;
 
-  /** What brings something to the disk, and returns when it is there. */
+  /** Writes data to the disk and returns when it is durable. */
   @FunctionalInterface
   interface Sync {
     void run() throws IOException;
@@ -63,10 +61,10 @@ public final class SyncTurns {
   }
 
   /**
-   * When this returns, the file survives a loss of power, with its size.
+   * Syncs a file, including its size, so that it survives a power loss.
    *
-   * @param mode to write for a file, to read for a folder, which is synced like a file: it lists
-   *     what is in it
+   * @param mode {@code WRITE} for a file; {@code READ} for a folder, whose entries are synced in
+   *     the same way
    */
   public void sync(Path path, StandardOpenOption mode) throws IOException {
     try (FileChannel channel = FileChannel.open(path, mode)) {

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Files on their way from one place to another: new ones go to the first, and all are found
- * wherever they are. While one place is away, what lies in the other can still be read.
+ * A blob store for use during a migration. New files are written to the first store, and reads fall
+ * back to the second. While one store is unavailable, files in the other remain readable.
  */
 public record TwoPlaces(FileVault first, FileVault second) implements FileVault {
 

@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 
-/** The same as {@link TwoPlaces} for files that are still arriving while the place changes. */
+/** Like {@link TwoPlaces}, for uploads that are in progress during a migration. */
 public record TwoPlacesForParts(UploadParts first, UploadParts second) implements UploadParts {
 
   @Override

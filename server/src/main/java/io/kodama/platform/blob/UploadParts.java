@@ -7,26 +7,26 @@ import java.nio.file.Path;
 import java.time.Instant;
 
 /**
- * Where the bytes of a file lie while it arrives: in parts of any size, each written once, and read
- * by any server. Which parts make up the file, and in what order, is in the store; see {@link
- * io.kodama.feature.attachments.UploadStore}. Any thread; blocks.
+ * Stores the parts of unfinished uploads. A part has any size, is written once and can be read by
+ * any server. The list and order of an upload's parts are in {@link io.kodama.store.UploadStore}.
+ * Thread-safe and blocking.
  */
 public interface UploadParts {
 
   /**
-   * Keeps a part: when this returns it survives the death of any process and a loss of power.
+   * Stores a part. On return it survives a process crash or power loss.
    *
-   * @param part a number that no other has
-   * @param draft of {@link FileVault#newDraft}; it is not there any more afterwards
+   * @param part a unique number
+   * @param draft from {@link FileVault#newDraft}; it no longer exists afterwards
    */
   void keep(UploadId upload, long part, Path draft) throws IOException;
 
-  /** The bytes of a part; the caller closes them. */
+  /** Opens a part. The caller closes the stream. */
   InputStream read(UploadId upload, long part) throws IOException;
 
-  /** Removes all parts of an upload; where there are none they are as good as removed. */
+  /** Deletes all parts of an upload. Does nothing if there are none. */
   void remove(UploadId upload) throws IOException;
 
-  /** Removes what a crash left: uploads to which nothing was added since. */
+  /** Deletes uploads left by a crash: those that have not been modified since the given time. */
   void removeUntouched(Instant since) throws IOException;
 }

@@ -1,7 +1,7 @@
 /**
- * The ports to where the bytes of files lie: {@link io.kodama.files.FileVault}, and {@link
- * io.kodama.files.UploadParts} for those that are still arriving. What files there are, and who may
- * have them, is in the store; see {@link io.kodama.store.postgres.FileStore}.
+ * Ports for file content: {@link io.kodama.files.FileVault} for stored files, and {@link
+ * io.kodama.files.UploadParts} for unfinished uploads. File metadata and access rules are in {@link
+ * io.kodama.store.FileStore}.
  */
 @NullMarked
 package io.kodama.platform.blob;

@@ -3,11 +3,11 @@ package io.kodama.platform.config;
 import java.net.URI;
 
 /**
- * Who gives this server its certificate.
+ * Automatic certificates through ACME.
  *
- * @param domain the name that it is for
+ * @param domain the certificate's domain name
  * @param email the contact address of the ACME account; may be empty
- * @param directory the authority's address
- * @param port where it looks whether the name is ours; from outside that is always 80
+ * @param directory the certificate authority's directory URL
+ * @param port the local port for domain validation; externally it is always 80
  */
 public record AcmeConfig(String domain, String email, URI directory, int port) {}

@@ -8,14 +8,14 @@ import java.util.Optional;
 /**
  * Accounts and tokens.
  *
- * @param keyFile signing keys (JWK set); made on first start when absent; the first key signs, all
- *     verify
- * @param accessTtl how long an access token is good
- * @param refreshTtl how long a refresh token is good when not used
- * @param apiKey an API key given from outside, besides those made by the command line
- * @param admins user names that are administrators
- * @param login rate of sign-ins and registrations, for each address and user name
- * @param rooms rate of rooms a user may create
+ * @param keyFile the signing keys (a JWK set), created on first start if absent; the first key
+ *     signs and all verify
+ * @param accessTtl the lifetime of an access token
+ * @param refreshTtl the lifetime of an unused refresh token
+ * @param apiKey a configured API key, in addition to those created with the command line
+ * @param admins the usernames of administrators
+ * @param login the rate limit for sign-ins and registrations, per address and per username
+ * @param rooms the rate limit for room creation, per user
  */
 public record AuthConfig(
     Path keyFile,
@@ -26,7 +26,7 @@ public record AuthConfig(
     Rate login,
     Rate rooms) {
 
-  /** Without the API key. */
+  /** Omits the API key. */
   @Override
   public String toString() {
     return "AuthConfig[keyFile="

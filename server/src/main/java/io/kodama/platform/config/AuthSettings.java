@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Accounts, tokens and keys. */
+/** Settings for accounts, tokens and keys. */
 final class AuthSettings {
 
   static final Section SECTION = new Section();

@@ -6,13 +6,13 @@ import java.time.LocalTime;
 import java.util.Optional;
 
 /**
- * Where backups are, and which ones an embedded server makes itself.
+ * The location of backups, and the backups that an embedded server creates itself.
  *
- * @param dir empty when nobody said where
- * @param at when one is made each day, by the clock of the machine; empty: never
- * @param keep for how long
- * @param s3 where they go instead of the folder
- * @param beforeUpgrade whether the database is copied before a new release changes its schema
+ * @param dir empty if not configured
+ * @param at the local time of the daily backup; empty to disable it
+ * @param keep the retention period
+ * @param s3 the bucket to use instead of the folder
+ * @param beforeUpgrade whether the database is backed up before a new release migrates its schema
  */
 public record BackupConfig(
     Path dir,

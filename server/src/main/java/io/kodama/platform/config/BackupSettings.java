@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.util.Optional;
 
-/** Copies of everything, for the day on which the disk is gone. */
+/** Settings for backups. */
 final class BackupSettings {
 
   static final Section SECTION = new Section();

@@ -6,19 +6,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A Cassandra, or what speaks as one, that keeps the messages.
+ * A Cassandra or compatible cluster that stores messages.
  *
- * @param nodes some of its nodes, {@code host:port}; they name the others
- * @param datacenter the one to use; empty for that of the nodes
- * @param user empty where it asks for none
- * @param isEncrypted whether connections are by TLS only
- * @param authority who vouches for the nodes: PEM, or the path of such a file; empty for those whom
- *     Java knows
- * @param copies how many each data centre keeps, for a keyspace that is yet to be made; empty for
- *     the usual number in the one that is used
- * @param takesNew whether new messages go there; otherwise it is only read
- * @param stay how long a message is in PostgreSQL that was changed, or is more than its text
- * @param timeout how long a call may take with everything that is tried again
+ * @param nodes the contact points, as {@code host:port}
+ * @param datacenter the local data center; empty for that of the contact points
+ * @param user empty if no authentication is required
+ * @param isEncrypted whether connections require TLS
+ * @param authority the trusted CA certificates, as PEM or a file path; empty for the JVM's trust
+ *     store
+ * @param copies the replication factor per data center for a new keyspace; empty for the default in
+ *     the local one
+ * @param takesNew whether new messages are written there; otherwise it is only read
+ * @param stay how long a message that was changed or has more than text stays in PostgreSQL
+ * @param timeout the limit for one call, including retries
  */
 public record CassandraConfig(
     List<String> nodes,
@@ -33,10 +33,10 @@ public record CassandraConfig(
     Duration stay,
     Duration timeout) {
 
-  /** The setting that names who vouches for the nodes. */
+  /** The key of the setting for the trusted CA certificates. */
   public static final String AUTHORITY = "cassandra.tls-authority";
 
-  /** Without the password. */
+  /** Omits the password. */
   @Override
   public String toString() {
     return "CassandraConfig[nodes=%s, keyspace=%s, user=%s]".formatted(nodes, keyspace, user);

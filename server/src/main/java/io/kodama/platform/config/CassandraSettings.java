@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** A store for the messages of a cluster that outgrow its PostgreSQL. */
+/** Settings for an external message store, for clusters that outgrow PostgreSQL. */
 final class CassandraSettings {
 
   static final Section SECTION = new Section();
@@ -89,7 +89,7 @@ final class CassandraSettings {
 
   private CassandraSettings() {}
 
-  /** Those without a port get the usual one. */
+  /** Nodes without a port get the default port. */
   private static ValueType<List<String>> nodes() {
     Pattern form = Pattern.compile("[A-Za-z0-9._-]+(:[0-9]{1,5})?");
     return new ValueType<>(

@@ -1,9 +1,9 @@
 package io.kodama.platform.config;
 
-/** How the steps are put together. */
+/** The deployment mode. */
 public enum Composition {
-  /** All steps in one process, with a PostgreSQL of its own; nothing else is needed. */
+  /** All roles in one process, with an embedded PostgreSQL and no external services. */
   EMBEDDED,
-  /** Steps in processes of their own, on RabbitMQ, Redis and an external PostgreSQL. */
+  /** Roles in separate processes, using RabbitMQ, Redis and an external PostgreSQL. */
   CLUSTER
 }

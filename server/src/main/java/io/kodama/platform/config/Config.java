@@ -10,21 +10,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Everything that was set, checked.
+ * The complete, validated configuration.
  *
- * @param searchDir for the index of this process alone
- * @param filesDir empty where there is no place for files that people send
- * @param heifDecoders programs for the photographs of phones, the first that is there
- * @param s3 empty where files lie in a folder only
- * @param filesRemovedTtl how long the bytes of removed ones stay
- * @param db empty in the embedded composition, which starts its own database
- * @param standby of the database, which answers questions as far as it can
- * @param cassandra empty where PostgreSQL keeps all messages
- * @param redisUrl empty in the embedded composition
+ * @param searchDir the search index of this process, which must not be shared
+ * @param filesDir empty if there is no folder for uploaded files
+ * @param heifDecoders external HEIF decoders, of which the first available one is used
+ * @param s3 empty if files are stored only in a folder
+ * @param filesRemovedTtl how long the blobs of deleted files are kept
+ * @param db empty in embedded mode, which starts its own database
+ * @param standby a read replica, used for the queries that it can serve
+ * @param cassandra empty if PostgreSQL stores all messages
+ * @param redisUrl empty in embedded mode
  * @param redisSentinel the password is empty if the Sentinels require none
- * @param rabbitUrls empty in the embedded composition
- * @param team what administrators cannot choose any more
- * @param providers where people can sign in besides here
+ * @param rabbitUrls empty in embedded mode
+ * @param team the server-wide settings that administrators cannot change
+ * @param providers the identity providers for single sign-on
  */
 public record Config(
     Composition composition,
@@ -130,7 +130,7 @@ public record Config(
     }
   }
 
-  /** Without addresses that carry passwords. */
+  /** Omits URLs that can contain passwords. */
   @Override
   public String toString() {
     return "Config[composition=%s, roles=%s, serverName=%s, dataDir=%s, http=%s]"
@@ -146,7 +146,7 @@ public record Config(
         : Optional.empty();
   }
 
-  /** The processes of a cluster may share the folder for data. */
+  /** Includes the server name, because cluster nodes may share the data folder. */
   private static Path searchDir(Path named, Path dataDir, String serverName) {
     return named.toString().isEmpty() ? dataDir.resolve("search").resolve(serverName) : named;
   }

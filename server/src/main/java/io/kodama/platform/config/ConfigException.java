@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings that cannot be used. Each problem names the key, the value, where it came from and what
- * is allowed.
+ * Thrown for invalid settings. Each problem states the key, the value, its source and the allowed
+ * values.
  */
 public final class ConfigException extends RuntimeException {
 
@@ -23,7 +23,7 @@ public final class ConfigException extends RuntimeException {
     this.problems = List.of(problem);
   }
 
-  /** One sentence each, at least one. */
+  /** Returns at least one problem, each a single sentence. */
   public List<String> problems() {
     return problems;
   }

@@ -5,11 +5,11 @@ import java.util.List;
 import org.yaml.snakeyaml.error.Mark;
 
 /**
- * What a YAML file sets. YAML gives {@code 007}, {@code no} and {@code 2026-12-18} types of its
- * own; here each value is the text that was written, and its setting knows what it means.
+ * The settings in a YAML file. YAML would assign types to values such as {@code 007}, {@code no}
+ * and {@code 2026-12-18}. Here each value is kept as written and is interpreted by its setting.
  *
- * @param lines in the order of the file; a key may come more than once
- * @param problems what is no setting at all, one sentence each
+ * @param lines in file order; a key can occur more than once
+ * @param problems entries that are not settings at all, one sentence each
  */
 record ConfigFile(List<Line> lines, List<String> problems) {
 
@@ -21,17 +21,17 @@ record ConfigFile(List<Line> lines, List<String> problems) {
   /**
    * One setting.
    *
-   * @param text as written; of a list, the items with commas between them
-   * @param set false for what YAML calls null: nothing, {@code ~} or {@code null}
-   * @param place where the value stands
+   * @param text the value as written; list items are joined with commas
+   * @param set false for a YAML null: nothing, {@code ~} or {@code null}
+   * @param place the location of the value
    */
   record Line(String key, String text, boolean set, Place place) {}
 
   /**
-   * A place in a file.
+   * A location in a file.
    *
-   * @param line from 1
-   * @param column from 1
+   * @param line starting at 1
+   * @param column starting at 1
    */
   record Place(Path file, int line, int column) {
 
@@ -46,9 +46,9 @@ record ConfigFile(List<Line> lines, List<String> problems) {
   }
 
   /**
-   * Reads it; what is wrong in single lines does not hide the others.
+   * Reads the file. An error in one line does not hide errors in others.
    *
-   * @throws ConfigException when it cannot be read at all
+   * @throws ConfigException if it cannot be read at all
    */
   static ConfigFile read(Path file) {
     byte[] bytes = SettingFile.read("the configuration", file);

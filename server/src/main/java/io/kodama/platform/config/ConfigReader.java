@@ -24,14 +24,20 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.reader.ReaderException;
 
-/** Turns the text of one YAML file into lines of settings: keys joined by dots, values as text. */
+/** Parses one YAML file into settings with dot-separated keys and text values. */
 final class ConfigReader {
 
-  /** Typed with a Japanese keyboard, or copied from a web page: it looks right, and is a text. */
+  /**
+   * Full-width or no-break characters from a Japanese keyboard or a web page. They look correct,
+   * but YAML treats them as text.
+   */
   private static final Pattern WIDE =
       Pattern.compile("(?m)^[ \\t]*(?:[\u00A0\u3000]|[\\w.-]+(?:：|:[\u00A0\u3000]))");
 
-  /** What stands behind such a sign may be half a password. */
+  /**
+   * The name of an alias, anchor or tag handle is removed from errors, because it may be part of a
+   * password.
+   */
   private static final Pattern NAME = Pattern.compile("\\b(alias|anchor|handle)\\b.*");
 
   private static final String FORM = "a setting is written as 'key: value'";
@@ -40,7 +46,7 @@ final class ConfigReader {
   private final List<Line> lines = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
 
-  /** Around the one being read: a mapping may not hold itself. */
+  /** The enclosing mappings, used to detect a mapping that contains itself. */
   private final Deque<Node> open = new ArrayDeque<>();
 
   ConfigReader(Path file) {
@@ -48,7 +54,7 @@ final class ConfigReader {
   }
 
   /**
-   * @throws IllegalArgumentException when the text is not YAML
+   * @throws IllegalArgumentException if the text is not valid YAML
    */
   ConfigFile read(String text) {
     Matcher wide = WIDE.matcher(text);

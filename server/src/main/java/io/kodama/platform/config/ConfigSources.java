@@ -18,16 +18,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where settings come from, the later over the earlier: defaults, a YAML file, the environment,
- * flags. An unknown key in the file or among the flags is an error; an unknown {@code KODAMA_}
- * variable is a warning, because an environment is shared. A secret may also stand in a file that
- * its variable with {@code _FILE} after it names, as containers get theirs.
+ * Collects settings from, in increasing precedence, the defaults, a YAML file, the environment and
+ * flags. An unknown key in the file or among the flags is an error. An unknown {@code KODAMA_}
+ * variable is only a warning, because the environment is shared. A secret can also be read from a
+ * file named by its variable with the suffix {@code _FILE}, as is common in containers.
  *
- * <p>What is wrong is kept until {@link #load}, so that everything is said at once.
+ * <p>Errors are collected until {@link #load}, so that all are reported together.
  */
 public final class ConfigSources {
 
-  /** Names the file of settings where no flag does. */
+  /** The variable that names the configuration file if no flag does. */
   public static final String FILE_VARIABLE = "KODAMA_CONFIG";
 
   /** Names a folder in which embedded servers share the extracted PostgreSQL programs. */
@@ -39,7 +39,10 @@ public final class ConfigSources {
 
   private static final String IN_FILE = "_FILE";
 
-  /** Left by a file with the lines of Windows, or by a block of YAML; never part of a value. */
+  /**
+   * Trailing line breaks come from Windows files or YAML block scalars and are never part of a
+   * value.
+   */
   private static final Pattern LINE_END = Pattern.compile("[\\r\\n]+$");
 
   private record Given(String text, String source) {}
@@ -52,7 +55,10 @@ public final class ConfigSources {
   private final List<String> problems = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
 
-  /** Adds the settings of a YAML file. A section may come again; of a setting, the last counts. */
+  /**
+   * Adds the settings of a YAML file. A section may be repeated. For a repeated setting, the last
+   * value wins.
+   */
   public ConfigSources file(Path file) {
     ConfigFile read;
     try {
@@ -78,7 +84,7 @@ public final class ConfigSources {
     return this;
   }
 
-  /** There are as many providers as are named. */
+  /** Registers the settings of an identity provider when its id first appears. */
   private void meet(String provider) {
     if (!providers.containsKey(provider)) {
       ProviderSettings settings = new ProviderSettings(provider);
@@ -106,7 +112,7 @@ public final class ConfigSources {
     return key -> key.startsWith(section + ".");
   }
 
-  /** Adds what the environment sets. */
+  /** Adds settings from environment variables. */
   public ConfigSources environment(Map<String, String> environment) {
     environment.keySet().forEach(name -> ProviderSettings.idInVariable(name).ifPresent(this::meet));
     Map<String, Setting<?>> byVariable =
@@ -156,7 +162,10 @@ public final class ConfigSources {
     return Optional.empty();
   }
 
-  /** Adds flags that somebody typed, by key. Every user of a machine may read its command lines. */
+  /**
+   * Adds command-line flags by key. Rejects secrets, because every user of a machine can read its
+   * command lines.
+   */
   public ConfigSources commandLine(Map<String, String> flags) {
     flags.forEach(
         (key, value) -> {
@@ -172,35 +181,35 @@ public final class ConfigSources {
     return this;
   }
 
-  /** An address without a password tells none. */
+  /** A URL without a password is not a secret. */
   private static boolean tellsASecret(String value) {
     return !value.isEmpty() && (!value.contains("://") || value.contains("@"));
   }
 
-  /** Adds flags, by key. */
+  /** Adds flags by key, without checking for secrets. */
   public ConfigSources flags(Map<String, String> flags) {
     flags.forEach((key, value) -> put(key, value, "--" + key));
     return this;
   }
 
-  /** What should be said to the operator, though it is no error; complete after {@link #load}. */
+  /** Returns the warnings for the operator. The list is complete after {@link #load}. */
   public List<String> warnings() {
     return List.copyOf(warnings);
   }
 
   /**
-   * Reads and checks everything.
+   * Parses and validates all settings.
    *
-   * @throws ConfigException naming everything that is wrong, one a line
+   * @throws ConfigException listing every problem, one per line
    */
   public Config load() {
     return load(config -> List.of());
   }
 
   /**
-   * The same for somebody who looks further, at the files that are named for example.
+   * Loads the configuration with an additional check, for example of referenced files.
    *
-   * @param look says what is wrong there; each sentence begins with a key and a colon
+   * @param look returns further problems, each starting with a key and a colon
    */
   public Config load(Function<Config, List<String>> look) {
     Config config =
@@ -219,9 +228,9 @@ public final class ConfigSources {
   }
 
   /**
-   * Reads what is said of the team, for a server whose other settings stand elsewhere.
+   * Loads only the server-wide team settings, for a server that is configured elsewhere.
    *
-   * @throws ConfigException naming everything that is wrong, one a line
+   * @throws ConfigException listing every problem, one per line
    */
   public TeamChoices loadTeam() {
     return values().together(TeamSettings::read);

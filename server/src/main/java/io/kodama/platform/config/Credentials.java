@@ -3,13 +3,13 @@ package io.kodama.platform.config;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Who signs in to a service, set apart from its address so that the address may be known to
- * everybody.
- */
+/** The credentials for a service, configured separately so that its address need not be secret. */
 public record Credentials(String user, String password) {
 
-  /** A URL that names who signs in: as it is if it does already, or if there is no password. */
+  /**
+   * Returns the URL with these credentials added. It is unchanged if it already has credentials or
+   * there is no password.
+   */
   String in(String url) {
     int authority = url.indexOf("://") + 3;
     if (authority < 3 || password.isEmpty() || url.indexOf('@', authority) >= 0) {
@@ -27,7 +27,7 @@ public record Credentials(String user, String password) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  /** Without the password. */
+  /** Omits the password. */
   @Override
   public String toString() {
     return "Credentials[user=" + user + "]";

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A store for files elsewhere than in a folder. */
+/** Settings for storing files in S3. */
 final class FileSettings {
 
   static final Section SECTION = new Section();
@@ -123,7 +123,7 @@ final class FileSettings {
         : Optional.of(store(v, v.get(BUCKET), v.get(PREFIX), dataDir));
   }
 
-  /** A bucket of the store that is described here. */
+  /** Returns the configuration of a bucket in the configured store. */
   static S3Config store(Values v, String bucket, String prefix, Path dataDir) {
     Path drafts = v.get(DRAFTS);
     return new S3Config(

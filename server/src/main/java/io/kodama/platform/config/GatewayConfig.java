@@ -3,21 +3,20 @@ package io.kodama.platform.config;
 import java.time.Duration;
 
 /**
- * What the gateway allows a connection.
+ * The gateway's connection limits.
  *
  * @param helloTimeout how long a new socket may take to authenticate
- * @param heartbeat how often the server pings an open connection; one that is silent for twice as
- *     long is closed
- * @param maxFrameBytes longest frame taken from a client
- * @param outboxBytes most that may wait to be written to one client; past it the client reads too
- *     slowly
- * @param connectionsPerUser most devices a user may have connected at once
- * @param messages rate of {@code send} frames of one connection
- * @param signals rate of {@code typing} and {@code watch_presence} frames of one connection
- * @param maxWatched most users whose presence one connection may watch
- * @param maxQueueDelay how long messages may take to be stored before new ones are refused
- * @param maxConnections most sockets this process holds
- * @param drain how long an orderly shutdown may take
+ * @param heartbeat the ping interval; a connection that is idle for twice as long is closed
+ * @param maxFrameBytes the maximum size of a client frame
+ * @param outboxBytes the maximum bytes queued for one client; beyond it the client is considered
+ *     too slow
+ * @param connectionsPerUser the maximum number of connected devices per user
+ * @param messages the rate limit for {@code send} frames per connection
+ * @param signals the rate limit for {@code typing} and {@code watch_presence} frames per connection
+ * @param maxWatched the maximum number of users whose presence one connection may watch
+ * @param maxQueueDelay the storage delay beyond which new messages are rejected
+ * @param maxConnections the maximum number of sockets in this process
+ * @param drain how long a graceful shutdown may take
  */
 public record GatewayConfig(
     Duration helloTimeout,

@@ -4,7 +4,7 @@ import static io.kodama.platform.config.ValueType.duration;
 
 import java.time.Duration;
 
-/** Connections and who is there. */
+/** Settings for connections and presence. */
 final class GatewaySettings {
 
   static final Section SECTION = new Section();

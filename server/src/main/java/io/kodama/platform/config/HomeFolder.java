@@ -4,14 +4,14 @@ import io.kodama.platform.config.Quantity.Advice;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** {@code ~} at the beginning of a path, which only a shell replaces by itself. */
+/** Expands a leading {@code ~} in a path, which otherwise only a shell does. */
 final class HomeFolder {
 
   private HomeFolder() {}
 
   /**
-   * The path with the user's own folder in it. One that is really called {@code ~} stays what it
-   * is: older versions made it.
+   * Replaces {@code ~} with the user's home folder. An existing folder literally named {@code ~} is
+   * kept, because older versions created it.
    */
   static Path expand(String text) {
     Path written = Path.of(text);

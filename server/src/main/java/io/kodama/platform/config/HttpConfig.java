@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The one port of a process.
+ * The HTTP port of a process.
  *
- * @param host address to listen on
- * @param port 0 for any free one
- * @param tls what it speaks TLS with; empty for plain HTTP
- * @param acme who gives it that certificate; empty where somebody puts it there
- * @param trustedProxies where proxies are whose {@code X-Forwarded-For} is believed
- * @param metricsReaders where clients are that may read the metrics
- * @param origins which web pages may call the API and open a WebSocket
- * @param publicUrl where people reach the server, without a slash at the end
- * @param basePath what that ends with; empty, or begins with a slash
- * @param maxRequests most API requests being worked on at once; past it, 503
- * @param connects rate of sockets that one address may ask for
- * @param idleTimeout after which a silent HTTP connection is closed
+ * @param host the address to listen on
+ * @param port 0 for an ephemeral port
+ * @param tls the certificate and key; empty for plain HTTP
+ * @param acme the ACME settings; empty if the operator provides the certificate
+ * @param trustedProxies the networks of proxies whose {@code X-Forwarded-For} is trusted
+ * @param metricsReaders the networks that may read the metrics
+ * @param origins the origins that may call the API and open a WebSocket
+ * @param publicUrl the public URL, without a trailing slash
+ * @param basePath the path of the public URL; empty, or starts with a slash
+ * @param maxRequests the maximum number of concurrent API requests; further requests get 503
+ * @param connects the rate limit for new WebSockets per address
+ * @param idleTimeout the time after which an idle HTTP connection is closed
  */
 public record HttpConfig(
     String host,
@@ -36,13 +36,13 @@ public record HttpConfig(
     Duration idleTimeout) {
 
   /**
-   * Files in PEM.
+   * PEM files.
    *
-   * @param certificate with those that vouch for it
+   * @param certificate the certificate with its chain
    */
   public record Tls(Path certificate, Path key) {}
 
-  /** Whether the peer with this address is a proxy that is believed. */
+  /** Returns whether the peer at this address is a trusted proxy. */
   public boolean trusts(String address) {
     return trustedProxies.stream().anyMatch(network -> network.contains(address));
   }

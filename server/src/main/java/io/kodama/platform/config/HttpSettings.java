@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The port. */
+/** Settings for the HTTP port. */
 final class HttpSettings {
 
   static final Section SECTION = new Section();

@@ -5,13 +5,14 @@ import java.time.Duration;
 /**
  * The ingest log.
  *
- * @param partitions how many queues the rooms are spread over; fixed once messages were sent
- * @param windowDrafts most drafts of one partition that may wait for their receipt in one process;
- *     past it, busy
- * @param windowBytes the same in bytes of encoded drafts
- * @param frameDrafts most drafts in one frame
- * @param frameBytes most bytes in one frame, before which it is closed
- * @param receiptTimeout after which a draft without a receipt is answered busy
+ * @param partitions the number of queues over which rooms are distributed; fixed once messages have
+ *     been sent
+ * @param windowDrafts the maximum number of drafts per partition that await a receipt in one
+ *     process; further drafts are rejected as busy
+ * @param windowBytes the same limit in bytes of encoded drafts
+ * @param frameDrafts the maximum number of drafts in one frame
+ * @param frameBytes the size at which a frame is closed
+ * @param receiptTimeout the time after which a draft without a receipt is rejected as busy
  */
 public record IngestConfig(
     int partitions,
@@ -22,9 +23,9 @@ public record IngestConfig(
     Duration receiptTimeout) {
 
   /**
-   * Nothing new is taken in while something waits for its receipt as long as this: whoever is let
-   * in then would be answered too late, would repeat, and the work would be done twice. By its age
-   * a queue is as short as the store is slow.
+   * Returns the load-shedding threshold. No new draft is accepted while another has waited this
+   * long for its receipt, because it would time out, be retried and double the work. Limiting by
+   * age makes the queue shorter as the store gets slower.
    */
   public Duration shedAfter() {
     return receiptTimeout.dividedBy(4);

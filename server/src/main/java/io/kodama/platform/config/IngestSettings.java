@@ -6,7 +6,7 @@ import static io.kodama.platform.config.ValueType.integer;
 
 import java.time.Duration;
 
-/** The way of a message into the store: the ingest log and the worker. */
+/** Settings for the write path: the ingest log and the worker. */
 final class IngestSettings {
 
   static final Section SECTION = new Section();

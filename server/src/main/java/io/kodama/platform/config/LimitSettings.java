@@ -6,7 +6,7 @@ import static io.kodama.platform.config.ValueType.integer;
 
 import java.time.Duration;
 
-/** How much one user, address, connection or process may ask for. */
+/** Settings that limit a user, an address, a connection or a process. */
 final class LimitSettings {
 
   static final Section SECTION = new Section();

@@ -1,16 +1,16 @@
 package io.kodama.platform.config;
 
 /**
- * What live events may take.
+ * Limits for live events.
  *
- * @param rooms most rooms that one connection watches
- * @param events rate of events from one connection
- * @param roomEvents rate of events into one room from the clients of one gateway
- * @param dataBytes longest data of an event
- * @param keptNames most values that a room keeps
- * @param keptBytes most data that a room keeps
- * @param waitingBytes most of what passes by that waits for one slow client
- * @param copies of one room's events to the clients of one gateway
+ * @param rooms the maximum number of rooms that one connection may watch
+ * @param events the rate limit per connection
+ * @param roomEvents the rate limit per room for the clients of one gateway
+ * @param dataBytes the maximum size of an event's data
+ * @param keptNames the maximum number of values that a room retains
+ * @param keptBytes the maximum bytes that a room retains
+ * @param waitingBytes the maximum bytes of transient events queued for one slow client
+ * @param copies the rate limit for fanning out one room's events to the clients of one gateway
  */
 public record LiveConfig(
     int rooms,

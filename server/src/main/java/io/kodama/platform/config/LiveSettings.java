@@ -3,7 +3,7 @@ package io.kodama.platform.config;
 import static io.kodama.platform.config.ValueType.bytes;
 import static io.kodama.platform.config.ValueType.integer;
 
-/** Events of the moment, which are not kept. */
+/** Settings for live events, which are not stored. */
 final class LiveSettings {
 
   static final Section SECTION = new Section();

@@ -1,9 +1,9 @@
 package io.kodama.platform.config;
 
-/** How log lines look. */
+/** The format of log lines. */
 public enum LogFormat {
-  /** For people. */
+  /** Human-readable text. */
   TEXT,
-  /** One JSON object a line, for collectors. */
+  /** One JSON object per line, for log collectors. */
   JSON
 }

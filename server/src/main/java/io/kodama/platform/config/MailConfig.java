@@ -21,13 +21,13 @@ public record MailConfig(
     String ehloName,
     Optional<OAuth> oauth) {
 
-  /** How the connection is kept from others. */
+  /** How the connection is encrypted. */
   public enum Security {
-    /** It begins plain, and goes on only in TLS. */
+    /** Starts in plaintext and continues only after upgrading to TLS. */
     STARTTLS,
-    /** TLS from the first byte. */
+    /** Implicit TLS from the first byte. */
     TLS,
-    /** Not at all; for a mail server on this machine. */
+    /** No encryption, for a mail server on this machine. */
     NONE
   }
 
@@ -45,7 +45,7 @@ public record MailConfig(
     }
   }
 
-  /** Without the password. */
+  /** Omits the password. */
   @Override
   public String toString() {
     return "MailConfig[%s:%d, %s, %s]".formatted(host, port, security, from);

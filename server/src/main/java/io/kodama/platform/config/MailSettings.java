@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** E-mail. */
+/** Settings for outgoing email. */
 final class MailSettings {
 
   static final Section SECTION = new Section();

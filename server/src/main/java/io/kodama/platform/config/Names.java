@@ -8,17 +8,17 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
-/** Finds the name that somebody meant who wrote another. */
+/** Suggests valid names for a misspelled one. */
 final class Names {
 
-  /** More than these are no help. */
+  /** More suggestions would not help. */
   private static final int MOST = 3;
 
   private Names() {}
 
   /**
-   * The nearest to what was written, best first; empty when nothing is near. A few wrong letters
-   * count before the end of a name ({@code port}) and its beginning.
+   * Returns the closest names, best first, or an empty list. A small edit distance ranks above a
+   * match on the end of a name ({@code port}), which ranks above a match on its start.
    */
   static List<String> near(String written, Collection<String> names) {
     String letters = letters(written);
@@ -39,7 +39,7 @@ final class Names {
         .orElse(List.of());
   }
 
-  /** As a question at the end of a message; empty when nothing is near. */
+  /** Returns a "did you mean" suffix for a message, or an empty string if no name is close. */
   static String question(String written, Collection<String> names) {
     List<String> near = near(written, names);
     return near.isEmpty() ? "" : "; did you mean " + String.join(" or ", near) + "?";
@@ -49,7 +49,10 @@ final class Names {
     return name.toLowerCase(Locale.ROOT).replaceAll("[._\\s-]", "");
   }
 
-  /** How many letters to add, drop, change or swap with their neighbour (Damerau, Levenshtein). */
+  /**
+   * Returns the Damerau-Levenshtein distance: insertions, deletions, substitutions and adjacent
+   * transpositions.
+   */
   static int distance(String a, String b) {
     int[][] steps = new int[a.length() + 1][b.length() + 1];
     for (int i = 0; i <= a.length(); i++) {

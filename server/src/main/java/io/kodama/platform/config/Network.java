@@ -3,10 +3,10 @@ package io.kodama.platform.config;
 import java.net.InetAddress;
 
 /**
- * A range of IP addresses, as CIDR writes it (RFC 4632, RFC 4291).
+ * A range of IP addresses in CIDR notation (RFC 4632, RFC 4291).
  *
- * @param address the first address, or any other of the range
- * @param prefixBits how many leading bits all its addresses share
+ * @param address any address in the range
+ * @param prefixBits the number of leading bits that all its addresses share
  */
 public record Network(InetAddress address, int prefixBits) {
 
@@ -17,9 +17,9 @@ public record Network(InetAddress address, int prefixBits) {
   }
 
   /**
-   * Reads {@code 10.0.0.0/8} or a single address. No name is looked up.
+   * Parses {@code 10.0.0.0/8} or a single address, without a DNS lookup.
    *
-   * @throws IllegalArgumentException for anything else
+   * @throws IllegalArgumentException for any other text
    */
   public static Network parse(String text) {
     int slash = text.indexOf('/');
@@ -31,7 +31,7 @@ public record Network(InetAddress address, int prefixBits) {
     return new Network(address, bits);
   }
 
-  /** Whether an address in literal form is in it; false for any other text. */
+  /** Returns whether the range contains a literal address. Returns false for any other text. */
   public boolean contains(String literal) {
     byte[] ours = address.getAddress();
     byte[] other;

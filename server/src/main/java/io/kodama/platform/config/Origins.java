@@ -5,10 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which web pages may use this server from a browser: its own always, and those of the origins that
- * are allowed (RFC 6454).
+ * The origins (RFC 6454) that may use this server from a browser. The server's own origin is always
+ * allowed.
  *
- * @param allowed such as {@code https://shop.example}; {@code *} for all
+ * @param allowed origins such as {@code https://shop.example}, or {@code *} for all
  */
 public record Origins(List<String> allowed) {
 
@@ -16,16 +16,16 @@ public record Origins(List<String> allowed) {
     allowed = List.copyOf(allowed);
   }
 
-  /** Whether every page may. */
+  /** Returns whether every origin is allowed. */
   public boolean all() {
     return allowed.contains("*");
   }
 
   /**
-   * Whether a request may come from where it does.
+   * Returns whether a request's origin is allowed.
    *
-   * @param origin the header of that name; null when no browser page sent it
-   * @param host the header of that name: what the server is called there
+   * @param origin the {@code Origin} header; null if the request is not from a web page
+   * @param host the {@code Host} header
    */
   public boolean allow(@Nullable String origin, @Nullable String host) {
     if (origin == null || all() || allowed.contains(origin)) {

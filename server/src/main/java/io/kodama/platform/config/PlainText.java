@@ -8,12 +8,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /**
- * Text as editors save it: in UTF-8, or in an encoding that its first bytes tell (YAML 1.2.2,
- * section 5.2). Anything else is refused, since a guess could change a password without a word.
+ * Decodes a text file in UTF-8, or in the encoding that its first bytes indicate (YAML 1.2.2,
+ * section 5.2). Any other encoding is rejected, because a wrong guess could silently change a
+ * password.
  */
 final class PlainText {
 
-  /** Its bytes as characters: a kana, or two kanji in a row, which Latin text hardly ever has. */
+  /** Matches the bytes of a kana or of two consecutive kanji, which rarely occur in Latin text. */
   private static final Pattern SHIFT_JIS =
       Pattern.compile(
           "\\x82[\\x9F-\\xF1]|\\x83[\\x40-\\x96]|([\\x88-\\x9F\\xE0-\\xEA][\\x40-\\xFC]){2}");
@@ -21,9 +22,10 @@ final class PlainText {
   private PlainText() {}
 
   /**
-   * Without its byte-order mark.
+   * Returns the text without its byte order mark.
    *
-   * @throws IllegalArgumentException that says where it is in another encoding, and in which
+   * @throws IllegalArgumentException stating the line that is in another encoding, and the likely
+   *     encoding
    */
   static String of(byte[] bytes) {
     Charset charset = marked(bytes);
@@ -40,7 +42,9 @@ final class PlainText {
     return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 
-  /** A text begins with its mark or with a character of ASCII, whose other bytes are zero. */
+  /**
+   * A text starts with a byte order mark or with an ASCII character, whose other bytes are zero.
+   */
   private static Charset marked(byte[] bytes) {
     int first = at(bytes, 0);
     int second = at(bytes, 1);

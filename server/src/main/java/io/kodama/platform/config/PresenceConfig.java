@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * Presence.
  *
- * @param lease how long a session counts without renewal; renewed three times in that
- * @param grace how long a user stays online after the last device left
+ * @param lease how long a device counts as connected without renewal; renewed three times per lease
+ * @param grace how long a user stays online after the last device disconnects
  */
 public record PresenceConfig(Duration lease, Duration grace) {}

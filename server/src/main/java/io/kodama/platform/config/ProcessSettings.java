@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** What a process is, where it keeps its files and how it reports. */
+/** Settings for the process: its mode and roles, its folders, and logging and tracing. */
 final class ProcessSettings {
 
   static final Section SECTION = new Section();

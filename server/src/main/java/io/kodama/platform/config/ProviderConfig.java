@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A company's own sign-in that speaks OpenID Connect.
+ * An OpenID Connect identity provider.
  *
- * @param id the word for it in addresses and settings
- * @param name what people know it by
- * @param issuer as the provider writes it
- * @param clientSecret empty for a client that has none
- * @param domains whose addresses may come; empty for anybody whom the provider lets in
- * @param groupsClaim where the provider says in which groups somebody is
- * @param rooms ids of the rooms that each group leads into
- * @param adminGroup who administers the server; empty for nobody by a group
+ * @param id its identifier in URLs and setting keys
+ * @param name its display name
+ * @param issuer exactly as the provider states it
+ * @param clientSecret empty for a public client
+ * @param domains the allowed email domains; empty to allow every user of the provider
+ * @param groupsClaim the claim that lists a user's groups
+ * @param rooms the room ids that each group grants
+ * @param adminGroup the group that grants the administrator role; empty for none
  */
 public record ProviderConfig(
     String id,
@@ -27,7 +27,7 @@ public record ProviderConfig(
     Map<String, List<Long>> rooms,
     String adminGroup) {
 
-  /** Without the secret. */
+  /** Omits the secret. */
   @Override
   public String toString() {
     return "ProviderConfig[id=" + id + ", issuer=" + issuer + ", clientId=" + clientId + "]";

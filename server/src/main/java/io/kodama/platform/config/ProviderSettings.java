@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Sign-in through a company's provider. There may be several, each with a word of its own in its
- * keys: {@code openid.company.issuer} and {@code openid.google.issuer}.
+ * Settings for one identity provider. There can be several, each with its id in the keys: {@code
+ * openid.company.issuer} and {@code openid.google.issuer}.
  */
 final class ProviderSettings {
 
@@ -36,7 +36,7 @@ final class ProviderSettings {
   private final Setting<String> adminGroup;
 
   /**
-   * @param id the provider's word
+   * @param id the provider's id
    */
   ProviderSettings(String id) {
     this.id = id;
@@ -92,12 +92,12 @@ final class ProviderSettings {
         section.add(prefix + "admin-group", "", text(), "Whoever is in it administers the server.");
   }
 
-  /** Which provider a key is about, if any. */
+  /** Returns the provider id in a setting key, if any. */
   static Optional<String> idInKey(String key) {
     return first(KEY.matcher(key));
   }
 
-  /** Which provider a variable of the environment is about, if any. */
+  /** Returns the provider id in an environment variable name, if any. */
   static Optional<String> idInVariable(String variable) {
     return first(VARIABLE.matcher(variable)).map(id -> id.toLowerCase(Locale.ROOT));
   }

@@ -6,14 +6,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Notifications. The same for all processes of a cluster: the API says what the others do.
+ * Push notifications. Must be the same on all nodes of a cluster, because the API advertises what
+ * the other nodes support.
  *
- * @param patience how long a live device has to say that it has a message
- * @param pause shortest time between two notifications of one room on one device
- * @param expiry after which a message is not worth a notification any more
- * @param contact a {@code mailto:} or {@code https:} URL at which push services reach the operator
- * @param networks addresses that are not public and may be called all the same when a browser names
- *     them
+ * @param patience how long a connected device has to acknowledge a message
+ * @param pause the minimum interval between two notifications for one room on one device
+ * @param expiry the age after which a message no longer causes a notification
+ * @param contact a {@code mailto:} or {@code https:} URL at which push services can reach the
+ *     operator
+ * @param networks private networks that the server may call even though a client supplied the URL
  */
 public record PushConfig(
     Duration patience,
@@ -27,10 +28,10 @@ public record PushConfig(
     Optional<Webhook> webhook,
     boolean log) {
 
-  /** Which notifications say what was written, and not only who wrote. */
+  /** Which notifications include the message text in addition to the sender. */
   public enum Contents {
     NONE,
-    /** Those that only the device can read. */
+    /** Only those that are encrypted for the device. */
     ENCRYPTED,
     ALL
   }
@@ -38,23 +39,23 @@ public record PushConfig(
   /**
    * Firebase Cloud Messaging.
    *
-   * @param keyFile of a service account, as Google gives it out
-   * @param url of the service
+   * @param keyFile the service account key from Google
+   * @param url the service URL
    */
   public record Fcm(Path keyFile, String url) {}
 
   /**
-   * Apple's service.
+   * Apple Push Notification service.
    *
    * @param keyFile a {@code .p8} file
    * @param topic the app's bundle id
    */
   public record Apns(Path keyFile, String keyId, String teamId, String topic, String url) {}
 
-  /** A server of the operator's. */
+  /** A push relay run by the operator. */
   public record Webhook(String url, String secret) {
 
-    /** Without the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
       return "Webhook[url=" + url + "]";

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Notifications. */
+/** Settings for push notifications. */
 final class PushSettings {
 
   static final Section SECTION = new Section();

@@ -8,9 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Numbers, durations and sizes as people write them: {@code 30s}, {@code 30 seconds}, {@code
- * 1h30m}, {@code 64MiB}, {@code 64 MB}, with wide digits too. Each method throws {@link
- * IllegalArgumentException} for anything else.
+ * Parses numbers, durations and sizes in common notations, such as {@code 30s}, {@code 30 seconds},
+ * {@code 1h30m}, {@code 64MiB} and {@code 64 MB}, including full-width digits. Each method throws
+ * {@link IllegalArgumentException} for invalid input.
  */
 final class Quantity {
 
@@ -20,13 +20,13 @@ final class Quantity {
 
   private Quantity() {}
 
-  /** Whole, in decimal; also {@code 0x1F90} and {@code 20_000}, as YAML has them. */
+  /** Parses a decimal integer. Also accepts the YAML forms {@code 0x1F90} and {@code 20_000}. */
   static long number(String text) {
     String plain = plain(text);
     return plain.startsWith("0x") ? Long.parseLong(plain.substring(2), 16) : Long.parseLong(plain);
   }
 
-  /** One or more numbers with a unit. */
+  /** Parses one or more numbers, each with a unit. */
   static Duration duration(String text) {
     String plain = plain(text);
     if (BARE.matcher(plain).matches()) {
@@ -59,7 +59,10 @@ final class Quantity {
         });
   }
 
-  /** In bytes. A kilobyte has 1024 of them, with or without the {@code i}, as in PostgreSQL. */
+  /**
+   * Parses a size in bytes. As in PostgreSQL, a kilobyte is 1024 bytes, with or without the {@code
+   * i}.
+   */
   static long bytes(String text) {
     Matcher size = SIZE.matcher(plain(text));
     if (!size.matches()) {
@@ -77,7 +80,7 @@ final class Quantity {
     return new BigDecimal(size.group(1)).multiply(BigDecimal.valueOf(1L << shift)).longValue();
   }
 
-  /** In narrow and small letters, without a mark between digits. */
+  /** Converts to lowercase NFKC and removes digit separators. */
   private static String plain(String text) {
     return Normalizer.normalize(text, Normalizer.Form.NFKC)
         .strip()
@@ -85,7 +88,7 @@ final class Quantity {
         .replaceAll("(?<=\\d)_(?=\\d)", "");
   }
 
-  /** Not understood for sure; the message says how to write what was probably meant. */
+  /** Thrown for ambiguous input. The message suggests how to write the likely value. */
   static final class Advice extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1L;

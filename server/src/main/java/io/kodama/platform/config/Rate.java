@@ -3,10 +3,10 @@ package io.kodama.platform.config;
 import java.time.Duration;
 
 /**
- * A token bucket's shape.
+ * The parameters of a token bucket.
  *
- * @param permits how many are refilled in each {@code per}; at least 1
- * @param burst how many can be saved up, and what a bucket starts with; at least 1
+ * @param permits the permits refilled in each {@code per}; at least 1
+ * @param burst the capacity and initial content of the bucket; at least 1
  */
 public record Rate(int permits, Duration per, int burst) {
 

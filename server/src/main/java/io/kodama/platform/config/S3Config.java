@@ -7,15 +7,15 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A store that speaks S3, for the files that people send.
+ * An S3-compatible store for uploaded files.
  *
- * @param endpoint empty for Amazon's own
- * @param prefix before the names of all files there; empty or with a slash at its end
+ * @param endpoint empty for Amazon S3
+ * @param prefix the prefix of all object keys; empty, or ends with a slash
  * @param sessionToken empty unless the keys are temporary
- * @param timeout for a connection, and for an answer to a short question
- * @param publicEndpoint where browsers reach it; empty where files pass through this server
- * @param drafts folder for files on their way there
- * @param isFirst whether new files go there; otherwise it is only read
+ * @param timeout the limit for connecting and for a small request
+ * @param publicEndpoint the URL that browsers use; empty if downloads pass through this server
+ * @param drafts the folder for temporary files that await upload
+ * @param isFirst whether new files are written there; otherwise it is only read
  */
 public record S3Config(
     Optional<URI> endpoint,
@@ -50,20 +50,23 @@ public record S3Config(
     }
   }
 
-  /** Whether what is sent there carries a checksum that the store holds it to. */
+  /** Whether uploads carry a checksum that the store verifies. */
   public enum Checksums {
     ON,
-    /** Only where S3 demands one; for stores that do not know the newer ways. */
+    /** Only where S3 requires one, for stores that do not support the newer checksums. */
     REQUIRED
   }
 
-  /** Where new files go when there are two places. */
+  /** Where new files are written when both a folder and a bucket are configured. */
   public enum Place {
     FOLDER,
     S3
   }
 
-  /** What a page has to let its pictures come from; empty where they come from this server. */
+  /**
+   * Returns the origin from which the web app must allow images, or empty if this server serves
+   * them.
+   */
   public Optional<String> publicOrigin() {
     return publicEndpoint.map(
         place ->
@@ -72,7 +75,7 @@ public record S3Config(
                 : place.getScheme() + "://" + bucket + "." + place.getAuthority());
   }
 
-  /** Without the keys. */
+  /** Omits the keys. */
   @Override
   public String toString() {
     return "S3Config[%s, %s, %s]"

@@ -5,7 +5,7 @@ import static io.kodama.platform.config.ValueType.text;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Settings of one subject, in the order in which the documentation lists them. */
+/** The settings of one topic, in the order in which the documentation lists them. */
 final class Section {
 
   private final List<Setting<?>> settings = new ArrayList<>();
@@ -14,7 +14,7 @@ final class Section {
     return register(new Setting<>(key, defaultText, type, false, reason));
   }
 
-  /** One whose value must never be shown. */
+  /** Adds a setting whose value must never be shown. */
   <T> Setting<T> secret(String key, String defaultText, ValueType<T> type, String reason) {
     return register(new Setting<>(key, defaultText, type, true, reason));
   }

@@ -1,13 +1,13 @@
 package io.kodama.platform.config;
 
-/** A step that a process can run. */
+/** A role that a process can run. */
 public enum ServerRole {
   /** Holds WebSocket connections. */
   GATEWAY,
-  /** Serves REST. */
+  /** Serves the HTTP API. */
   API,
   /** Stores messages. */
   WORKER,
-  /** Notifies whom messages did not reach. */
+  /** Sends push notifications to users who did not receive a message. */
   PUSH
 }

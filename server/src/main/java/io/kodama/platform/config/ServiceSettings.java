@@ -9,7 +9,7 @@ import static io.kodama.platform.config.ValueType.texts;
 import java.time.Duration;
 import java.util.List;
 
-/** What a cluster needs of others: PostgreSQL, Redis and RabbitMQ. */
+/** Settings for a cluster's external services: PostgreSQL, Redis and RabbitMQ. */
 final class ServiceSettings {
 
   static final Section SECTION = new Section();
@@ -81,7 +81,7 @@ final class ServiceSettings {
   static final Setting<String> RABBIT_PASSWORD =
       SECTION.secret("rabbit.password", "", "Its password.");
 
-  /** Of services that only a cluster uses. */
+  /** The addresses of the services that only a cluster uses. */
   static final List<Setting<?>> ADDRESSES = List.of(DB_URL, DB_READ_URL, REDIS_URL, RABBIT_URLS);
 
   private ServiceSettings() {}

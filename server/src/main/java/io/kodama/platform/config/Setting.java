@@ -4,23 +4,24 @@ import io.kodama.platform.config.Quantity.Advice;
 import java.util.Locale;
 
 /**
- * One thing that can be set.
+ * The definition of one setting.
  *
- * @param key its name in the YAML file, nested at the dots, and with {@code --} before it as a flag
- * @param defaultText the value when nobody sets it, in the form in which it would be written
- * @param type how it is read, and what is allowed
+ * @param key its name in the YAML file, nested at the dots; prefixed with {@code --} it is also a
+ *     flag
+ * @param defaultText the default value, as it would be written
+ * @param type its parser and allowed values
  * @param secret whether its value must never be shown
- * @param reason what it is for and why the default is what it is
+ * @param reason its purpose and the rationale for the default
  */
 public record Setting<T>(
     String key, String defaultText, ValueType<T> type, boolean secret, String reason) {
 
-  /** The name of its environment variable. */
+  /** Returns the name of its environment variable. */
   public String variable() {
     return "KODAMA_" + key.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
   }
 
-  /** Unit and bounds, as a person reads them. */
+  /** Returns a human-readable description of the unit and bounds. */
   public String allowed() {
     return type.allowed();
   }
@@ -41,7 +42,7 @@ public record Setting<T>(
     }
   }
 
-  /** Whether it could be the value, whatever it means elsewhere. */
+  /** Returns whether the text is a valid value, regardless of what it means in YAML. */
   boolean takes(String text) {
     try {
       return type.parser().apply(text) != null;

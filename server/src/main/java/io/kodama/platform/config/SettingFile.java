@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** A file that a setting names: what it holds, or one sentence why it cannot be read. */
+/** Reads a file that a setting refers to, or explains in one sentence why it cannot be read. */
 public final class SettingFile {
 
   private SettingFile() {}
@@ -14,8 +14,8 @@ public final class SettingFile {
   /**
    * Reads the whole file.
    *
-   * @param setting its key or variable, with which the sentence begins
-   * @throws ConfigException when it cannot be read
+   * @param setting the key or variable with which the error message starts
+   * @throws ConfigException if it cannot be read
    */
   public static byte[] read(String setting, Path file) {
     try {
@@ -25,7 +25,7 @@ public final class SettingFile {
     }
   }
 
-  /** Why it could not be read, and what helps. */
+  /** Describes why the file could not be read and how to fix it. */
   public static String why(Path file, IOException failure) {
     return switch (failure) {
       case NoSuchFileException _ -> "there is no file " + file.toAbsolutePath();
@@ -37,7 +37,7 @@ public final class SettingFile {
     };
   }
 
-  /** Often it is not the file that is closed, but a folder on the way to it. */
+  /** The missing permission is often on a parent folder, not on the file itself. */
   private static String denied(Path file) {
     Path closed = file;
     for (Path folder = file.getParent(); folder != null; folder = folder.getParent()) {

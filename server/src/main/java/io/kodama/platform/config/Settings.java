@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Everything that can be set: each {@code …Settings} is the one owner of its keys, defaults, bounds
- * and reasons.
+ * The catalog of all settings. Each {@code …Settings} class is the single definition of its keys,
+ * defaults, bounds and descriptions.
  */
 public final class Settings {
 
   private Settings() {}
 
-  /** All settings, in the order in which the documentation lists them. */
+  /** Returns all settings, in the order in which the documentation lists them. */
   public static List<Setting<?>> all() {
     return Stream.of(
             ProcessSettings.SECTION,
@@ -32,7 +32,7 @@ public final class Settings {
         .toList();
   }
 
-  /** The same and, by way of example, those of which there may be several, as {@code ID} here. */
+  /** Returns all settings, plus those of an example identity provider with the id {@code ID}. */
   static List<Setting<?>> described() {
     return Stream.concat(all().stream(), new ProviderSettings("ID").all().stream()).toList();
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What somebody chose of a {@link TeamConfig}; what is empty is left to others. */
+/** A partial {@link TeamConfig}. An empty value falls back to the next source. */
 public record TeamChoices(
     Optional<String> name,
     Optional<Registration> registration,
@@ -24,7 +24,7 @@ public record TeamChoices(
     Optional<Long> fileQuota,
     Optional<Long> fileQuotaPerPerson) {
 
-  /** Nothing was chosen. */
+  /** Overrides nothing. */
   public static final TeamChoices NONE =
       new TeamChoices(
           Optional.empty(),
@@ -39,7 +39,7 @@ public record TeamChoices(
           Optional.empty(),
           Optional.empty());
 
-  /** What is chosen here and was not before, for people to read. */
+  /** Returns a human-readable list of the values that differ from {@code before}. */
   public String changesTo(TeamChoices before) {
     return Stream.of(
             change("name", name, before.name),
@@ -72,7 +72,7 @@ public record TeamChoices(
                         : value));
   }
 
-  /** These, and of others what is left to them. */
+  /** Returns these values, with the empty ones taken from {@code others}. */
   public TeamChoices or(TeamChoices others) {
     return new TeamChoices(
         name.or(others::name),

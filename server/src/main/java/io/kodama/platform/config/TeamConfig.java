@@ -7,18 +7,20 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What holds for everybody on a server.
+ * The server-wide settings.
  *
- * @param name what the server is called where people read it
- * @param invites who may invite
- * @param emoji who may add emoji
- * @param editWindow how long a message can be edited; zero: always
+ * @param name the server's display name
+ * @param invites who may create invitations
+ * @param emoji who may add custom emoji
+ * @param editWindow how long a message can be edited; zero for no limit
  * @param maxFileSize in bytes
- * @param retentionDays how long messages are kept in rooms without a rule of their own; 0: for good
- * @param roomRetention who may give a room such a rule
- * @param emailDomains where anybody may register: whose addresses they have to prove; empty: none
- * @param fileQuota how many bytes of files the server keeps; 0: any number
- * @param fileQuotaPerPerson how many of them each person may have sent; 0: any number
+ * @param retentionDays how long messages are kept in rooms without an override; 0 to keep them
+ *     permanently
+ * @param roomRetention who may override a room's retention
+ * @param emailDomains with open registration, the domains in which users must verify an address;
+ *     empty for no verification
+ * @param fileQuota the total storage quota in bytes; 0 for unlimited
+ * @param fileQuotaPerPerson the storage quota per user in bytes; 0 for unlimited
  */
 public record TeamConfig(
     String name,
@@ -33,7 +35,7 @@ public record TeamConfig(
     long fileQuota,
     long fileQuotaPerPerson) {
 
-  /** What holds where nobody said anything else. */
+  /** The default settings. */
   public static final TeamConfig DEFAULT =
       new TeamConfig(
           "Kodama",
@@ -51,29 +53,29 @@ public record TeamConfig(
   private static final Pattern DOMAIN =
       Pattern.compile("(?=.{3,253}$)[\\p{L}\\p{N}-]+([.][\\p{L}\\p{N}-]+)+");
 
-  /** Who may make an account. */
+  /** Who may register. */
   public enum Registration {
     OPEN,
-    /** Who has an invitation. */
+    /** Only users with an invitation. */
     INVITE,
-    /** Nobody, not with an invitation either. */
+    /** Registration is disabled, even with an invitation. */
     CLOSED
   }
 
-  /** Who may do something. */
+  /** The users who are permitted to perform an action. */
   public enum Circle {
     ADMINS,
     MEMBERS
   }
 
-  /** Who may say what holds for a room. */
+  /** Who may override a setting for a room. */
   public enum RuledBy {
     ADMINS,
-    /** Its owner too. */
+    /** Administrators and the room's owner. */
     OWNERS
   }
 
-  /** The same with what somebody chose. */
+  /** Returns these settings with the overrides applied. */
   public TeamConfig with(TeamChoices choices) {
     return new TeamConfig(
         choices.name().orElse(name),
@@ -89,13 +91,16 @@ public record TeamConfig(
         choices.fileQuotaPerPerson().orElse(fileQuotaPerPerson));
   }
 
-  /** A domain of e-mail addresses as it is kept, also from {@code @example.com}. */
+  /**
+   * Normalizes an email domain, accepting the form {@code @example.com}. Returns empty if it is
+   * invalid.
+   */
   public static Optional<String> emailDomain(String text) {
     String domain = text.strip().toLowerCase(Locale.ROOT).replaceFirst("^@", "");
     return DOMAIN.matcher(domain).matches() ? Optional.of(domain) : Optional.empty();
   }
 
-  /** Whether who has this address may register by it. */
+  /** Returns whether the address is in one of the allowed domains. */
   public boolean admits(String email) {
     return emailDomains.contains(
         email.substring(email.lastIndexOf('@') + 1).toLowerCase(Locale.ROOT));

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What administrators choose while the server runs, for who would rather have it in a file. What is
- * set here holds, and cannot be changed there.
+ * Configuration equivalents of the settings that administrators change at runtime. A value set here
+ * takes precedence and cannot be changed at runtime.
  */
 final class TeamSettings {
 

@@ -1,9 +1,9 @@
 package io.kodama.platform.config;
 
 /**
- * Which messages are followed through the system.
+ * Distributed tracing of messages.
  *
- * @param endpoint a collector that speaks OTLP over HTTP; empty, and none is followed
- * @param oneIn one message in so many
+ * @param endpoint an OTLP/HTTP collector; empty to disable tracing
+ * @param oneIn one in this many messages is sampled
  */
 public record TracingConfig(String endpoint, int oneIn) {}

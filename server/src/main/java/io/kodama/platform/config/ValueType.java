@@ -10,10 +10,10 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * How the text of a setting is read.
+ * Parses the text of a setting.
  *
- * @param allowed what is allowed, as a person reads it: unit and bounds
- * @param parser throws {@link IllegalArgumentException} for anything else
+ * @param allowed a human-readable description of the unit and bounds
+ * @param parser throws {@link IllegalArgumentException} for an invalid value
  */
 record ValueType<T>(String allowed, Function<String, T> parser) {
 
@@ -22,7 +22,7 @@ record ValueType<T>(String allowed, Function<String, T> parser) {
         "%d to %d".formatted(min, max), text -> (int) within(Quantity.number(text), min, max));
   }
 
-  /** Numbers with a unit, see {@link Quantity}. */
+  /** A duration with units; see {@link Quantity}. */
   static ValueType<Duration> duration(String min, String max) {
     return new ValueType<>(
         "%s to %s (ms, s, m, h, d)".formatted(min, max),
@@ -36,21 +36,21 @@ record ValueType<T>(String allowed, Function<String, T> parser) {
         });
   }
 
-  /** A number of bytes, with or without a unit, see {@link Quantity}. */
+  /** A number of bytes, with an optional unit; see {@link Quantity}. */
   static ValueType<Integer> bytes(String min, String max) {
     return new ValueType<>(
         "%s to %s".formatted(min, max),
         text -> (int) within(Quantity.bytes(text), Quantity.bytes(min), Quantity.bytes(max)));
   }
 
-  /** The same, for what may be larger than memory. */
+  /** A number of bytes that may exceed the {@code int} range. */
   static ValueType<Long> size(String min, String max) {
     return new ValueType<>(
         "%s to %s".formatted(min, max),
         text -> within(Quantity.bytes(text), Quantity.bytes(min), Quantity.bytes(max)));
   }
 
-  /** A value that may be left open, by an empty text. */
+  /** An optional value, which an empty string leaves unset. */
   static <T> ValueType<Optional<T>> maybe(ValueType<T> type) {
     return new ValueType<>(
         type.allowed(),
@@ -88,7 +88,7 @@ record ValueType<T>(String allowed, Function<String, T> parser) {
     return new ValueType<>("a path", HomeFolder::expand);
   }
 
-  /** Texts separated by commas (in YAML also a list). */
+  /** Comma-separated strings, or a YAML list. */
   static ValueType<List<String>> texts() {
     return new ValueType<>(
         "a list",
@@ -96,7 +96,7 @@ record ValueType<T>(String allowed, Function<String, T> parser) {
             Arrays.stream(text.split(",")).map(String::strip).filter(s -> !s.isEmpty()).toList());
   }
 
-  /** IP addresses and networks, separated by commas. */
+  /** Comma-separated IP addresses and networks. */
   static ValueType<List<Network>> networks() {
     return new ValueType<>(
         "a list of IP addresses or networks such as 10.0.0.0/8",

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** What every setting was given, as its type reads it, and everything that is wrong with that. */
+/** The parsed values of all settings, and the problems found in them. */
 final class Values {
 
   private final Map<Setting<?>, Object> values = new HashMap<>();
@@ -16,13 +16,16 @@ final class Values {
   private final List<String> problems;
 
   /**
-   * @param problems that are known already
+   * @param problems the problems found so far
    */
   Values(List<String> problems) {
     this.problems = new ArrayList<>(problems);
   }
 
-  /** What cannot be read is a problem, and the default stands in for it until all are known. */
+  /**
+   * Parses a value. An invalid one is recorded as a problem and replaced by the default, so that
+   * validation can continue.
+   */
   <T> void put(Setting<T> setting, String text, String source) {
     try {
       values.put(setting, setting.parse(text, source));
@@ -33,7 +36,7 @@ final class Values {
     }
   }
 
-  @SuppressWarnings("unchecked") // what a setting parsed has the setting's type
+  @SuppressWarnings("unchecked") // a parsed value has its setting's type
   <T> T get(Setting<T> setting) {
     Object value = values.get(setting);
     if (value == null) {
@@ -43,10 +46,9 @@ final class Values {
   }
 
   /**
-   * Makes something of all values.
+   * Builds a result from all values.
    *
-   * @throws ConfigException naming everything that is wrong, with single values and with these
-   *     together
+   * @throws ConfigException listing every problem with individual values and with their combination
    */
   <T> T together(Function<Values, T> maker) {
     try {
@@ -61,10 +63,10 @@ final class Values {
   }
 
   /**
-   * Adds what does not go together, unless it only looks so because a default stands in for a wrong
+   * Records a conflict between settings, unless it is caused by a default that replaced an invalid
    * value.
    *
-   * @param problem begins with a key and a colon
+   * @param problem starts with a key and a colon
    */
   void refuse(String problem) {
     boolean follows =

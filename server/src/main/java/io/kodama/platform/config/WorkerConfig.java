@@ -5,18 +5,20 @@ import java.time.Duration;
 /**
  * The worker.
  *
- * @param batchDrafts most drafts stored in one transaction (one frame more is possible)
- * @param prefetchFrames most frames the broker hands over before they are settled, for each
- *     partition
- * @param heartbeat how often a worker says that it lives; one silent for three times as long loses
- *     its partitions
+ * @param batchDrafts the maximum number of drafts per transaction, which one further frame can
+ *     exceed
+ * @param prefetchFrames the maximum number of unacknowledged frames from the broker, per partition
+ * @param heartbeat the heartbeat interval; a worker that misses three loses its partitions
  */
 public record WorkerConfig(int batchDrafts, int prefetchFrames, Duration heartbeat) {
 
   static final int LEAST_BATCH_FOR_CASSANDRA = 4_000;
   static final int LEAST_FRAMES_FOR_CASSANDRA = 400;
 
-  /** Cassandra takes many messages of a room nearly as fast as one, so larger batches pay there. */
+  /**
+   * Cassandra writes many messages of a room almost as fast as one, so it benefits from larger
+   * batches.
+   */
   WorkerConfig forCassandra() {
     return new WorkerConfig(
         Math.max(batchDrafts, LEAST_BATCH_FOR_CASSANDRA),

@@ -1,7 +1,7 @@
 /**
- * What can be set, as records that validate themselves: each message names the key, the value and
- * the allowed range. Read from defaults, a YAML file, the environment and flags, the later over the
- * earlier ({@code Settings}).
+ * The configuration, as self-validating records. Each error states the key, the value and the
+ * allowed range. Values come from the defaults, a YAML file, the environment and flags, in
+ * increasing precedence ({@code Settings}).
  */
 @NullMarked
 package io.kodama.platform.config;

@@ -23,13 +23,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connection pool, the schema and the rule for errors. Thread-safe; calls block and belong on
- * virtual threads.
+ * Owns the connection pool, schema migration and error translation. Thread-safe. Calls block and
+ * must run on virtual threads.
  *
- * <p>A transaction that lost a race (serialisation, deadlock, a key that two took at once) is run
- * again a few times. What remains is one of three: the database is away ({@link
- * StoreUnavailableException}), it refuses the data ({@link UnstorableException}), or our statement
- * is wrong ({@link IllegalStateException}), which nobody may mistake for bad data.
+ * <p>A transaction that loses a race (a serialization failure, a deadlock or a concurrent insert of
+ * the same key) is retried a few times. Other errors become {@link StoreUnavailableException} if
+ * the database is unavailable, {@link UnstorableException} if it rejects the data, or {@link
+ * IllegalStateException} if the statement is wrong, which must not be mistaken for bad data.
  */
 public class Database implements AutoCloseable {
 
@@ -47,7 +47,7 @@ public class Database implements AutoCloseable {
 
   private volatile @Nullable Standby standby;
 
-  /** Opens the pool; the database need not answer yet. */
+  /** Opens the pool. The database does not need to be available yet. */
   @SuppressWarnings("this-escape") // the probe uses only fields of this class
   public Database(DbConfig config) {
     this.config = config;
@@ -56,7 +56,7 @@ public class Database implements AutoCloseable {
     probe = new ReadinessProbe(this::answers);
   }
 
-  /** A pool that is not opened yet. */
+  /** Returns the configuration for a pool. */
   public static HikariConfig connections(DbConfig config, PatientConnector connector, String name) {
     HikariConfig hikari = new HikariConfig();
     hikari.setDataSource(connector);
@@ -70,8 +70,8 @@ public class Database implements AutoCloseable {
   }
 
   /**
-   * Has a standby answer questions from now on, as far as it can. Nothing depends on it: what it
-   * cannot answer, or not yet, the primary does.
+   * Routes reads to a standby where possible. The primary serves any read that the standby cannot
+   * serve or has not caught up with.
    *
    * @throws ConfigException if the standby is behind a pooler that shares sessions
    */
@@ -101,15 +101,14 @@ public class Database implements AutoCloseable {
   }
 
   /**
-   * The same.
+   * Migrates the schema, with a callback.
    *
-   * @param before hears the version that the schema has, when there is one and it is about to
-   *     change
+   * @param before receives the current version if an existing schema is about to change
    */
   public void migrate(Consumer<String> before) {
     Flyway flyway =
         Flyway.configure()
-            // Connections of its own: a migration may take longer than a call is allowed to.
+            // Use separate connections, because a migration may exceed the statement timeout.
             .dataSource(
                 new ReachableHosts(new HostLookup()).in(config.url()),
                 config.user(),
@@ -155,7 +154,7 @@ public class Database implements AutoCloseable {
     }
   }
 
-  /** Keeps the first value ever given for a key, and returns the one that is kept. */
+  /** Stores a value for a key unless one exists, and returns the stored value. */
   public String installationFact(String key, String value) {
     return autocommit(
         "installation fact",
@@ -168,7 +167,7 @@ public class Database implements AutoCloseable {
         });
   }
 
-  /** Whether the database answered within the last seconds. Does not block. */
+  /** Returns whether the database responded within the last few seconds. Does not block. */
   public boolean isReady() {
     return probe.isReady();
   }
@@ -185,18 +184,18 @@ public class Database implements AutoCloseable {
     pool.close();
   }
 
-  /** Statements on one connection. */
+  /** Runs statements on one connection. */
   public interface Work<T> {
     T run(Connection connection) throws SQLException;
   }
 
-  /** What a statement is given. */
+  /** Binds the parameters of a statement. */
   @FunctionalInterface
   public interface Values {
     void set(Query statement) throws SQLException;
   }
 
-  /** Runs one statement, and returns how many rows it changed. */
+  /** Runs one statement and returns the number of changed rows. */
   public int write(String what, Sql sql, Values values) {
     return transact(
         what,
@@ -209,8 +208,9 @@ public class Database implements AutoCloseable {
   }
 
   /**
-   * Answers a question, a single statement, with all that is committed now; a standby may do it.
-   * Costs the primary one short look at its log then: for questions that are more work than that.
+   * Runs a single query that sees everything committed so far, possibly on a standby. Using the
+   * standby costs the primary one short query for its WAL position, so use this for queries that
+   * are more expensive than that.
    */
   public <T> T read(String what, Work<T> question) {
     Standby reading = standby;
@@ -220,8 +220,8 @@ public class Database implements AutoCloseable {
   }
 
   /**
-   * Answers a question, a single statement; a standby may do it when its answer is new enough by
-   * what it says.
+   * Runs a single query, possibly on a standby. The standby's result is used only if the predicate
+   * finds it recent enough.
    */
   public <T> T read(String what, Work<T> question, Predicate<T> isNewEnough) {
     Standby reading = standby;
@@ -235,10 +235,7 @@ public class Database implements AutoCloseable {
     return unlessRaced(what, () -> inTransaction(work));
   }
 
-  /**
-   * Runs work that is a single statement. It is its own transaction, and takes one trip to the
-   * database instead of two.
-   */
+  /** Runs a single statement in auto-commit mode, which takes one round trip instead of two. */
   public <T> T autocommit(String what, Work<T> statement) {
     return unlessRaced(what, () -> alone(statement));
   }
@@ -262,7 +259,7 @@ public class Database implements AutoCloseable {
 
   private <T> T alone(Work<T> statement) throws SQLException {
     try (Connection connection = pool.getConnection()) {
-      connection.setAutoCommit(true); // until the pool has it back
+      connection.setAutoCommit(true); // reset when the connection returns to the pool
       return statement.run(connection);
     }
   }
@@ -312,7 +309,8 @@ public class Database implements AutoCloseable {
   }
 
   /**
-   * A new message that meets a standing one: never the message's fault, so it is not "bad data".
+   * Returns whether a new message collided with a stored one. That is never caused by the message's
+   * content, so it is not reported as bad data.
    */
   private static boolean isBrokenOrder(SQLException e) {
     String constraint = constraint(e);

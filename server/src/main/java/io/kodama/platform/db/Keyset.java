@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Pages of rows that are read by a number of their own, the highest first. */
+/** Keyset pagination over a numeric key, in descending order. */
 public final class Keyset {
 
   private Keyset() {}
 
-  /** The number below which the next page begins. */
+  /** Returns the exclusive upper bound of the next page. */
   public static long before(@Nullable String cursor) {
     return cursor == null
         ? Long.MAX_VALUE
@@ -18,7 +18,9 @@ public final class Keyset {
   }
 
   /**
-   * @param rows one more than the page takes, when there are more
+   * Returns a page.
+   *
+   * @param rows up to {@code limit + 1} rows; the extra row indicates a next page
    */
   public static <T> Slice<T> slice(List<T> rows, int limit, ToLongFunction<T> number) {
     if (rows.size() <= limit) {

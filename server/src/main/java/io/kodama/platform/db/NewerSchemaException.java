@@ -1,6 +1,6 @@
 package io.kodama.platform.db;
 
-/** The database was upgraded by a newer server; this one must not touch it. */
+/** Thrown if a newer release has migrated the database, so that this release must not use it. */
 public final class NewerSchemaException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -1,6 +1,6 @@
 package io.kodama.platform.db;
 
-/** The schema has to be brought up to date first, and this user may not do it. */
+/** Thrown if the schema needs a migration that the database user is not permitted to run. */
 public final class OutdatedSchemaException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -16,10 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where the pool gets its connections: tries until there is one. The pool by itself would pause for
- * longer and longer, up to five seconds, and everybody would wait for the end of that pause when
- * the database has long been back. Called on the pool's own threads, which it interrupts when it is
- * closed.
+ * The pool's data source, which retries until it gets a connection. The pool's own backoff grows to
+ * five seconds, which would keep callers waiting long after the database has recovered. Runs on the
+ * pool's threads, which the pool interrupts when it closes.
  */
 public final class PatientConnector extends PGSimpleDataSource {
 
@@ -27,7 +26,7 @@ public final class PatientConnector extends PGSimpleDataSource {
   private static final Logger LOG = LoggerFactory.getLogger(PatientConnector.class);
   private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
-  @SuppressWarnings("serial") // nobody stores a connector
+  @SuppressWarnings("serial") // never serialized
   private final ReachableHosts reachable = new ReachableHosts(new HostLookup());
 
   private final String setting;
@@ -35,6 +34,8 @@ public final class PatientConnector extends PGSimpleDataSource {
   private volatile boolean isPoolingChecked;
 
   /**
+   * Creates the data source.
+   *
    * @param setting the name of the setting that holds the URL, for error messages
    */
   public PatientConnector(DbConfig config, String setting) {
@@ -43,12 +44,12 @@ public final class PatientConnector extends PGSimpleDataSource {
     setURL(config.url());
     setUser(config.user());
     setPassword(config.password());
-    // The server gives up first.
+    // Longer than the statement timeout, so the database times out first.
     setSocketTimeout((int) (config.timeout().toSeconds() * 3 / 2));
     setConnectTimeout(5);
     setTcpKeepAlive(true);
     setApplicationName("kodama");
-    // Else the row that a constraint refuses would stand in the exception, and then in a log.
+    // Otherwise a row that violates a constraint would appear in the exception and in the logs.
     setLogServerErrorDetail(false);
   }
 

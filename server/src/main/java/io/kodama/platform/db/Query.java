@@ -15,7 +15,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A statement on a connection: its parameters are set by name, then it is run and closed. */
+/** A prepared statement with named parameters. Set its parameters, run it and close it. */
 public final class Query implements AutoCloseable {
 
   private final Sql sql;
@@ -79,7 +79,8 @@ public final class Query implements AutoCloseable {
     set(name, place -> statement.setBytes(place, bytes));
   }
 
-  // The driver sends arrays of Long and String in binary; of Object, as text that both sides parse.
+  // The driver sends {@code Long[]} and {@code String[]} in binary, but {@code Object[]} as text
+  // that both sides must parse.
 
   public <T> void setLongs(String name, Collection<T> items, Function<T, @Nullable Long> value)
       throws SQLException {
@@ -126,17 +127,17 @@ public final class Query implements AutoCloseable {
     }
   }
 
-  /** Runs a statement that answers nothing, and says how many rows it changed. */
+  /** Runs a statement without a result set and returns the number of changed rows. */
   public int update() throws SQLException {
     return statement.executeUpdate();
   }
 
-  /** Runs statements that were put together, whatever they answer. */
+  /** Runs combined statements and ignores their results. */
   public void run() throws SQLException {
     statement.execute();
   }
 
-  /** Runs statements that were put together; their results are to be read in order. */
+  /** Runs combined statements. Their results must be read in order. */
   public Results results() throws SQLException {
     boolean hasRows = statement.execute();
     while (!hasRows && statement.getUpdateCount() != -1) {
@@ -145,7 +146,7 @@ public final class Query implements AutoCloseable {
     return new Results();
   }
 
-  /** The results of several statements, those without rows left out. */
+  /** The result sets of combined statements. Statements without a result set are skipped. */
   public final class Results {
 
     public <T> List<T> next(Reader<T> reader) throws SQLException {

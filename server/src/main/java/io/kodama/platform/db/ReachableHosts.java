@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The servers of a JDBC URL whose names are known. The driver looks for one after the other, and a
- * name that nobody answers for would hold up those behind it. Any thread; blocks for a second.
+ * Removes unresolvable hosts from a JDBC URL. The driver resolves hosts in sequence, so a lookup
+ * that hangs would delay the hosts after it. Thread-safe; may block for a second.
  */
 public final class ReachableHosts {
 
@@ -22,7 +22,9 @@ public final class ReachableHosts {
     this.lookup = lookup;
   }
 
-  /** The URL with those that are known; as it is when none would be left, or none left out. */
+  /**
+   * Returns the URL with only the resolvable hosts, or unchanged if all or none of them resolve.
+   */
   public String in(String url) {
     Matcher parts = URL.matcher(url);
     if (!parts.matches() || !parts.group(2).contains(",")) {

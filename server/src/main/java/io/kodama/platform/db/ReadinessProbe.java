@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/**
- * Asks every second, on a virtual thread of its own, whether the database answers; readers never
- * wait.
- */
+/** Checks the database every second on a dedicated virtual thread, so that callers never block. */
 public final class ReadinessProbe implements AutoCloseable {
 
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
-  /** An answer counts this long: a probe that hangs must not leave the last one standing. */
+  /**
+   * How long a successful check is valid. A probe that hangs must not leave the database reported
+   * as ready.
+   */
   private static final Duration STALE = Duration.ofSeconds(4);
 
   private final Thread thread;

@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What is kept of names to find them by any part: on a line each, between line ends, the
- * {@linkplain Folding folded} name and what people may type for it. So a part behind a line end
- * begins a name, and one behind a blank begins a word.
+ * Builds the keys for substring search on names. A key holds the {@linkplain Folding folded} name
+ * and its likely typed variants, each between line breaks. A match after a line break is therefore
+ * the start of a name, and a match after a space is the start of a word.
  */
 public final class SearchKey {
 
@@ -17,7 +17,7 @@ public final class SearchKey {
 
   private SearchKey() {}
 
-  /** The key of somebody or something with these names. */
+  /** Returns the key for a user or room with these names. */
   public static String of(String... names) {
     Set<String> lines = new LinkedHashSet<>();
     for (String name : names) {
@@ -32,12 +32,12 @@ public final class SearchKey {
     return "\n" + String.join("\n", lines) + "\n";
   }
 
-  /** What to look for in keys when somebody typed this; empty when it is nothing. */
+  /** Returns the substring to look for in keys, which is empty for a blank query. */
   public static String part(String query) {
     return closed(Folding.of(query));
   }
 
-  /** Without the blanks that Japanese names are written with or without: 田中 太郎, 田中太郎. */
+  /** Removes the optional spaces in Japanese names: 田中 太郎 becomes 田中太郎. */
   private static String closed(String text) {
     StringBuilder closed = new StringBuilder(text.length());
     for (int i = 0; i < text.length(); i++) {
@@ -49,7 +49,7 @@ public final class SearchKey {
     return closed.toString();
   }
 
-  /** Whether it is written without blanks around it. */
+  /** Returns whether the character belongs to a script that is written without spaces. */
   private static boolean isClose(int c) {
     UnicodeScript script = UnicodeScript.of(c);
     return script == UnicodeScript.HAN

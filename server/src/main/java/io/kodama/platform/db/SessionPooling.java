@@ -37,7 +37,7 @@ public final class SessionPooling {
     Connection open() throws SQLException;
   }
 
-  /** Returns whether connections keep their sessions. Opens up to two connections meanwhile. */
+  /** Returns whether connections keep their sessions. Opens up to two connections for the check. */
   static boolean keepsSessions(Connector connector) throws SQLException {
     try (Connection first = connector.open()) {
       if (isDirect(first)) {
@@ -49,7 +49,10 @@ public final class SessionPooling {
     }
   }
 
-  /** A pooler announces a process ID of its own when the connection opens. */
+  /**
+   * Returns whether there is no pooler. A pooler announces its own process ID when the connection
+   * opens.
+   */
   private static boolean isDirect(Connection connection) throws SQLException {
     try (Query query = BACKEND_PID.on(connection)) {
       return query.one(row -> row.getInt(1)).orElseThrow() == driver(connection).getBackendPID();

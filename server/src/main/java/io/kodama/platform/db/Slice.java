@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One page of a longer list, read by keyset.
+ * One page of a list with keyset pagination.
  *
- * @param nextCursor opaque; null when there is no more
+ * @param nextCursor an opaque cursor; null on the last page
  */
 public record Slice<T>(List<T> items, @Nullable String nextCursor) {}

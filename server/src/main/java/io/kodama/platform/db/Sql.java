@@ -16,11 +16,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A statement out of the file of its subject, with parameters that have names. In a file each
- * statement begins with a line {@code -- name: …}; other comments explain, and are not sent.
+ * An SQL statement with named parameters, loaded from a resource file. Each statement in a file
+ * starts with a line {@code -- name: …}. Other comments are not sent to the database.
  *
- * @param text as JDBC has it
- * @param places where each parameter stands, from 1; more than once when it is used again
+ * @param text the statement with JDBC placeholders
+ * @param places the 1-based indexes of each parameter, which may occur more than once
  */
 public record Sql(String text, Map<String, List<Integer>> places) {
 
@@ -28,12 +28,14 @@ public record Sql(String text, Map<String, List<Integer>> places) {
 
   private static final Map<String, String> FRAGMENTS = all("fragments");
 
-  /** {@code :name}, but not the type in {@code ::type}. */
+  /** Matches {@code :name}, but not the cast {@code ::type}. */
   private static final Pattern PARAMETER = Pattern.compile("(?<!:):([a-z_]+)");
 
   /**
-   * @throws IllegalStateException when there is none, which is seen at the start: statements are
-   *     constants
+   * Loads a statement.
+   *
+   * @throws IllegalStateException if it does not exist; statements are constants, so this happens
+   *     at startup
    */
   public static Sql of(String file, String name) {
     String text = all(file).get(name);
@@ -43,7 +45,7 @@ public record Sql(String text, Map<String, List<Integer>> places) {
     return parse(expand(text));
   }
 
-  /** Several statements that are sent together. */
+  /** Combines statements so that they are sent in one round trip. */
   public static Sql together(Sql... statements) {
     Map<String, List<Integer>> places = new LinkedHashMap<>();
     int before = 0;
@@ -60,7 +62,7 @@ public record Sql(String text, Map<String, List<Integer>> places) {
         Arrays.stream(statements).map(Sql::text).collect(Collectors.joining(";\n")), places);
   }
 
-  /** What stands in a file, by name, with named parameters. */
+  /** Returns the statements of a file by name, with their named parameters. */
   static Map<String, String> all(String file) {
     Map<String, String> statements = new LinkedHashMap<>();
     String name = "";

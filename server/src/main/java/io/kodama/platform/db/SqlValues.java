@@ -17,7 +17,7 @@ public final class SqlValues {
     return value.name().toLowerCase(Locale.ROOT);
   }
 
-  /** The form in which names are compared: without regard to case. */
+  /** Returns the case-insensitive comparison key of a name. */
   public static String key(String name) {
     return name.toLowerCase(Locale.ROOT);
   }

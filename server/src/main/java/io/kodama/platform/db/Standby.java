@@ -17,20 +17,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A standby of the database that answers questions in the primary's place, as far as it can. It may
- * lag, restart or be gone at any time: then there is no answer, and the primary is asked. One that
- * failed is left alone until it answers its probe again, so that it holds up only those who were
- * asking when it went. Thread-safe; calls block for {@link #PATIENCE} at most.
+ * A read replica that serves queries instead of the primary where it can. It may lag, restart or
+ * fail at any time; the result is then empty and the caller queries the primary. After a failure it
+ * is not used until its probe succeeds again, so it delays only the queries that were in flight.
+ * Thread-safe; calls block for at most {@link #PATIENCE}.
  */
 public final class Standby implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Standby.class);
   private static final Sql REPLAYED = Sql.of("database", "replayed_position");
 
-  /** Longest wait for a connection or an answer; the primary is asked after it. */
+  /** The maximum wait for a connection or a result before falling back to the primary. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  /** A healthy standby is some milliseconds behind: worth waiting for. */
+  /** A healthy standby lags by a few milliseconds, which is worth waiting for. */
   private static final Duration CATCHING_UP = Duration.ofMillis(50);
 
   private static final Duration LOOK_AGAIN = Duration.ofMillis(2);
@@ -43,7 +43,9 @@ public final class Standby implements AutoCloseable {
   private volatile boolean answering;
 
   /**
-   * @param written how much the primary has written, in bytes of its log
+   * Creates the standby's pool.
+   *
+   * @param written returns the primary's WAL position in bytes
    */
   public Standby(DbConfig config, LongSupplier written, Metrics metrics) {
     DbConfig impatient =
@@ -64,12 +66,18 @@ public final class Standby implements AutoCloseable {
     this.probe = new ReadinessProbe(this::look);
   }
 
-  /** The answer, if the standby has one that is new enough by what it says. */
+  /**
+   * Returns the result if the standby is available and the predicate finds the result recent
+   * enough.
+   */
   public <T> Optional<T> ask(String what, Work<T> question, Predicate<T> isNewEnough) {
     return ask(what, question, isNewEnough, 0);
   }
 
-  /** The answer, if the standby has, or gets soon, all that the primary has now. */
+  /**
+   * Returns the result if the standby has reached, or soon reaches, the primary's current WAL
+   * position.
+   */
   public <T> Optional<T> askAsOfNow(String what, Work<T> question) {
     return isAnswering() ? ask(what, question, any -> true, written.getAsLong()) : away();
   }
@@ -116,7 +124,7 @@ public final class Standby implements AutoCloseable {
     return true;
   }
 
-  /** How much it has of the primary's log; nothing when it is no standby. */
+  /** Returns the replayed WAL position, or empty if the server is not a standby. */
   private static Optional<Long> replayed(Connection connection) throws SQLException {
     try (Query statement = REPLAYED.on(connection)) {
       return statement.one(row -> row.getLong(1));
@@ -132,7 +140,8 @@ public final class Standby implements AutoCloseable {
     try (Connection connection = pool.getConnection()) {
       Optional<Long> replayed = replayed(connection);
       if (replayed.isEmpty()) {
-        // It was promoted, or never was one: the next connection may lead to another.
+        // The server was promoted or never was a standby. The next connection may reach another
+        // server.
         pool.evictConnection(connection);
       } else {
         lag.replayed(replayed.get());

@@ -5,13 +5,16 @@ import java.util.Deque;
 import java.util.function.LongSupplier;
 
 /**
- * How long ago the primary was where its standby is now. It is told now and then how much the one
- * has written and the other replayed, and so needs no clock of theirs, and goes on growing while
- * the standby is away. Thread-safe.
+ * Measures replication lag as the time since the primary was at the standby's current position. It
+ * works from periodic samples of both WAL positions, so it needs neither database's clock and keeps
+ * growing while the standby is down. Thread-safe.
  */
 final class StandbyLag {
 
-  /** An hour of looks a second; who lags more has lagged for an hour at least. */
+  /**
+   * One hour at one sample per second. A standby that is further behind has lagged for at least an
+   * hour.
+   */
   private static final int MAX_LOOKS = 3_600;
 
   private record Look(long position, long nanos) {}
@@ -25,7 +28,7 @@ final class StandbyLag {
     this.nanoTime = nanoTime;
   }
 
-  /** The primary's log reaches this far. */
+  /** Records the primary's WAL position. */
   synchronized void wrote(long position) {
     Look last = ahead.peekLast();
     long known = last == null ? replayed : last.position();
@@ -34,7 +37,7 @@ final class StandbyLag {
     }
   }
 
-  /** The standby has all up to here. */
+  /** Records the standby's replayed position. */
   synchronized void replayed(long position) {
     replayed = position;
     seen = true;
@@ -44,7 +47,8 @@ final class StandbyLag {
   }
 
   /**
-   * Zero while it has everything that was seen of the primary; no number until there was a standby.
+   * Returns the lag: 0 if the standby has reached all samples of the primary, or NaN until a
+   * standby has been seen.
    */
   synchronized double seconds() {
     if (!seen) {

@@ -1,8 +1,7 @@
 package io.kodama.platform.db;
 
 /**
- * The database cannot be reached, is starting, or did not answer in time. The call may or may not
- * have had effect.
+ * The database is unreachable, is starting or timed out. The call may or may not have taken effect.
  */
 public final class StoreUnavailableException extends RuntimeException {
 

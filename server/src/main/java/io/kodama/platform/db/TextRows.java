@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Rows of texts in one column: {@code [["a", "b"], …]}. */
+/** Encodes rows of strings as JSON in one column: {@code [["a", "b"], …]}. */
 public final class TextRows {
 
   private static final JsonFactory JSON = new JsonFactory();
@@ -19,7 +19,9 @@ public final class TextRows {
   private TextRows() {}
 
   /**
-   * @param row the texts of a value
+   * Encodes values.
+   *
+   * @param row converts a value to its strings
    */
   public static <T> String write(List<T> values, Function<T, List<String>> row) {
     StringWriter text = new StringWriter();
@@ -40,7 +42,9 @@ public final class TextRows {
   }
 
   /**
-   * @param value what the texts of a row make
+   * Decodes values.
+   *
+   * @param value converts a row of strings to a value
    */
   public static <T> List<T> read(String text, Function<List<String>, T> value) {
     try (JsonParser json = JSON.createParser(text)) {

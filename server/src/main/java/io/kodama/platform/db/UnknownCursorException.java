@@ -1,6 +1,8 @@
 package io.kodama.platform.db;
 
-/** A cursor that no page gave out; whoever sent it made it up or damaged it. */
+/**
+ * Thrown for a pagination cursor that the server did not issue, because it is forged or corrupted.
+ */
 public final class UnknownCursorException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

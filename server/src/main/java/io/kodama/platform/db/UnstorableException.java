@@ -1,8 +1,7 @@
 package io.kodama.platform.db;
 
 /**
- * The database refuses this data whatever the circumstances; trying again is of no use, splitting
- * the batch is.
+ * The database permanently rejects the data. Retrying does not help, but splitting the batch does.
  */
 public final class UnstorableException extends RuntimeException {
 

@@ -5,14 +5,17 @@ import io.vertx.core.internal.http.HttpServerRequestInternal;
 import io.vertx.core.internal.http.HttpServerRequestWrapper;
 
 /**
- * What stands before all paths of this server where its address has others as well. It is taken off
- * before anybody looks at a request; a proxy may have done so already.
+ * The path prefix of a server that shares its host with other applications. It is stripped before
+ * routing, unless a reverse proxy has already done so.
  *
- * @param text empty, or begins with a slash and ends with none
+ * @param text empty, or a path with a leading slash and no trailing slash
  */
 record BasePath(String text) {
 
-  /** Whether this is the path itself, which needs a slash for the page to find what it asks for. */
+  /**
+   * Returns true for the base path without a trailing slash, which the web app needs to resolve its
+   * URLs.
+   */
   boolean isBare(HttpServerRequest request) {
     return !text.isEmpty() && text.equals(request.path());
   }
@@ -24,7 +27,7 @@ record BasePath(String text) {
         : request;
   }
 
-  /** A request below the path. */
+  /** A request with the base path stripped. */
   private static final class Inner extends HttpServerRequestWrapper {
 
     private final int skipped;

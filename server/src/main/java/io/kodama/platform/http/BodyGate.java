@@ -15,14 +15,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the body of a request come only as far as there is room for it. What is held back waits in
- * the buffer that the socket was read into, and the socket is not read further. Vert.x by itself
- * reads ahead, and copies what it has read to the heap: with a hundred files on their way that is
- * too much to be thrown away while it is young, and every collection carries it along. So bytes of
- * a body that is nothing but a file do not go through Vert.x at all ({@link #giveTo}).
+ * Applies backpressure to a request body. Excess data stays in the buffer that the socket was read
+ * into, and reading pauses. Vert.x would otherwise read ahead and copy the data to the heap. With a
+ * hundred concurrent uploads, that data outlives the young generation and burdens every garbage
+ * collection. A body that consists only of a file can therefore bypass Vert.x completely ({@link
+ * #giveTo}).
  *
- * <p>It stands before Vert.x's own handler until the body ends or {@link #leave} is called. On the
- * event loop of the request's connection.
+ * <p>The gate precedes the Vert.x handler in the pipeline until the body ends or {@link #leave} is
+ * called. Confined to the event loop of the request's connection.
  */
 public final class BodyGate extends ChannelInboundHandlerAdapter {
 
@@ -32,11 +32,11 @@ public final class BodyGate extends ChannelInboundHandlerAdapter {
   private @Nullable Consumer<ByteBuffer> taker;
   private boolean isPassing;
 
-  /** Nothing is held back any more. */
+  /** Whether the gate has stopped holding data back. */
   private boolean isLeaving;
 
   /**
-   * @param next what the body is for
+   * @param next the handler that receives the body
    */
   BodyGate(ChannelHandlerContext next) {
     next.pipeline().addBefore(next.name(), null, this);
@@ -44,8 +44,8 @@ public final class BodyGate extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Closed, for what has not been read yet of a request's body; null when its connection has gone,
-   * from which nothing more will come.
+   * Installs a closed gate for the unread part of a request body. Returns null if the connection is
+   * already closed.
    */
   public static @Nullable BodyGate of(HttpServerRequest request) {
     ChannelHandlerContext next = ((ConnectionBase) request.connection()).channelHandlerContext();
@@ -53,9 +53,9 @@ public final class BodyGate extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Lets so many bytes pass from now on, or a few more: a piece that begins to pass does so whole.
+   * Lets this many bytes pass. Chunks are not split, so slightly more may pass.
    *
-   * @param bytes in the place of what was said before
+   * @param bytes replaces the previous limit
    */
   public void open(int bytes) {
     room = bytes;
@@ -63,17 +63,17 @@ public final class BodyGate extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Gives the bytes to somebody else in the place of Vert.x, which only hears of the end.
+   * Sends the body to a consumer instead of Vert.x, which then sees only the end of the body.
    *
-   * @param taker reads from what it is given as much as it has room for; when it has more, {@link
-   *     #moveOn} is to be called
+   * @param taker reads as much of the given buffer as it can. Call {@link #moveOn} when it can
+   *     accept more.
    */
   public void giveTo(Consumer<ByteBuffer> taker) {
     this.taker = taker;
     moveOn();
   }
 
-  /** Lets everything pass to Vert.x, and is gone. */
+  /** Passes everything to Vert.x and removes the gate. */
   public void leave() {
     if (!context.isRemoved()) {
       endHolding();
@@ -81,24 +81,27 @@ public final class BodyGate extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** From here on it is up to others whether the socket is read, so that comes before they act. */
+  /**
+   * Restores auto-read. Must happen before other handlers run, because they control reading from
+   * then on.
+   */
   private void endHolding() {
     isLeaving = true;
     taker = null;
     context.channel().config().setAutoRead(true);
   }
 
-  /** Hands on as much of what waits as there is room for. */
+  /** Forwards as much pending data as the limit allows. */
   public void moveOn() {
     if (isPassing || context.isRemoved()) {
-      return; // who is told of a piece may open the gate further: the loop below sees it
+      return; // reentrant call from a downstream handler: the loop below sees the new limit
     }
     isPassing = true;
     boolean hasPassed = false;
     while (mayGo(waiting.peek())) {
       Object next = waiting.remove();
       if (next instanceof LastHttpContent) {
-        endHolding(); // what comes then is the next request
+        endHolding(); // anything after this belongs to the next request
       } else if (taker != null) {
         ReferenceCountUtil.release(next);
         continue;
@@ -120,7 +123,10 @@ public final class BodyGate extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Whether the next piece can go on, and its bytes are where they belong. */
+  /**
+   * Returns true if the next chunk may pass. With a consumer, offers it the bytes first and
+   * requires that it reads all of them.
+   */
   private boolean mayGo(@Nullable Object next) {
     Consumer<ByteBuffer> its = taker;
     if (its == null || !(next instanceof HttpContent content)) {
@@ -139,7 +145,7 @@ public final class BodyGate extends ChannelInboundHandlerAdapter {
     moveOn();
   }
 
-  /** What waits when the connection has gone is of no use to anybody. */
+  /** Releases pending data when the connection closes. */
   @Override
   public void handlerRemoved(ChannelHandlerContext here) {
     waiting.forEach(ReferenceCountUtil::release);

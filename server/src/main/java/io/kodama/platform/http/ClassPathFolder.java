@@ -18,16 +18,19 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
-/** Reads a folder of the class path, in a jar or not, which the class path itself cannot list. */
+/**
+ * Reads a class path directory, from a jar or the file system. The class loader cannot list
+ * directories.
+ */
 final class ClassPathFolder {
 
   private ClassPathFolder() {}
 
   /**
-   * Every file below a folder, by its path in it.
+   * Returns all files below a directory, by relative path.
    *
-   * @param known a file that is in it, by which it is found
-   * @throws IllegalStateException when that file is not there: the program was built wrong
+   * @param known a file in the directory, used to locate it
+   * @throws IllegalStateException if that file is missing, which indicates a broken build
    */
   static Map<String, byte[]> read(String folder, String known) {
     URL url = ClassPathFolder.class.getResource("/" + folder + "/" + known);

@@ -10,9 +10,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a request came from. What a proxy says is believed only of proxies that are trusted: the
- * header {@code X-Forwarded-For} is read from its end, past trusted proxies, to the first address
- * that is none, since everything before that can be made up by the client.
+ * Determines the client address of a request. Forwarding headers are accepted only from trusted
+ * proxies. {@code X-Forwarded-For} is read from the right, up to the first address that is not a
+ * trusted proxy, because the client can forge everything before it.
  */
 public final class ClientAddress {
 
@@ -24,7 +24,7 @@ public final class ClientAddress {
     this.trustedProxy = trustedProxy;
   }
 
-  /** Where a request came from; on its event loop. */
+  /** Returns the client address. Call on the request's event loop. */
   public String of(HttpServerRequest request) {
     SocketAddress remote = request.remoteAddress();
     String host = remote == null ? null : remote.hostAddress();
@@ -35,8 +35,8 @@ public final class ClientAddress {
   }
 
   /**
-   * What the client calls the server, as {@code https://chat.example}; on the event loop of the
-   * request. Of a proxy that is trusted it is believed that it speaks TLS.
+   * Returns the server origin as the client sees it, such as {@code https://chat.example}. A
+   * trusted proxy may report that it terminates TLS. Call on the request's event loop.
    */
   public String serverOf(HttpServerRequest request) {
     SocketAddress remote = request.remoteAddress();
@@ -48,9 +48,9 @@ public final class ClientAddress {
   }
 
   /**
-   * @param peer the other end of the connection
-   * @param forwardedFor every header of that name, in the order of the request: a proxy may add a
-   *     line of its own instead of adding to the one it got
+   * @param peer the remote address of the connection
+   * @param forwardedFor all headers of that name, in request order, because a proxy may add a new
+   *     header line instead of extending the existing one
    */
   String of(String peer, List<String> forwardedFor, @Nullable String realIp) {
     if (!trustedProxy.test(peer)) {
@@ -67,16 +67,16 @@ public final class ClientAddress {
   }
 
   /**
-   * The part of an address that one party holds: all of an IPv4 address, of an IPv6 address its
-   * first 64 bits, since whoever has one of these has them all (RFC 6177).
+   * Returns the network that belongs to one client: a whole IPv4 address, or the /64 prefix of an
+   * IPv6 address, since a subscriber controls all of it (RFC 6177).
    */
   public static String network(String address) {
     return range(address, 32, 64);
   }
 
   /**
-   * The part of the address space that one party can easily have: 256 addresses of IPv4, as hosts
-   * rent out, and an IPv6 site (RFC 6177: 48 bits at most), which holds 65,536 networks.
+   * Returns the address range that one party can easily obtain: an IPv4 /24, as hosting providers
+   * rent out, or an IPv6 /48 site (RFC 6177), which contains 65,536 networks.
    */
   public static String site(String address) {
     return range(address, 24, 48);

@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** The forms in which a text can be sent, the smallest first. Any thread. */
+/** HTTP content encodings, smallest output first. Thread-safe. */
 public enum Compression {
-  /** Browsers take it over TLS, and from their own machine. */
+  /** Browsers accept it over TLS and from localhost. */
   BROTLI("br", ".br"),
   GZIP("gzip", ".gz");
 
@@ -27,21 +27,21 @@ public enum Compression {
             "(^|[,\\s])" + coding + "(?=\\s*($|[,;]))(?!\\s*;\\s*q=0(\\.0*)?\\s*(,|$))");
   }
 
-  /** Its name in {@code Content-Encoding}. */
+  /** Returns the name used in {@code Content-Encoding}. */
   public String coding() {
     return coding;
   }
 
   /**
-   * Whether a client takes it.
+   * Returns true if the client accepts this encoding.
    *
-   * @param acceptEncoding as the client sent it
+   * @param acceptEncoding the header as sent by the client
    */
   public boolean isTaken(@Nullable String acceptEncoding) {
     return acceptEncoding != null && taken.matcher(acceptEncoding).find();
   }
 
-  /** A text as {@link #GZIP} has it. */
+  /** Compresses text with {@link #GZIP}. */
   public static byte[] gzip(byte[] text) {
     ByteArrayOutputStream compressed = new ByteArrayOutputStream(text.length / 4);
     try (GZIPOutputStream gzip = new GZIPOutputStream(compressed)) {
@@ -52,7 +52,7 @@ public enum Compression {
     return compressed.toByteArray();
   }
 
-  /** Whether a file is only the compressed form of another one. */
+  /** Returns true if a file is a precompressed variant of another file. */
   static boolean isForm(String path, Map<String, byte[]> files) {
     for (Compression one : values()) {
       if (path.endsWith(one.ending)
@@ -63,7 +63,7 @@ public enum Compression {
     return false;
   }
 
-  /** What the build made of a file. */
+  /** Returns the precompressed variants that the build produced for a file. */
   static Map<Compression, byte[]> formsOf(String path, Map<String, byte[]> files) {
     Map<Compression, byte[]> forms = new EnumMap<>(Compression.class);
     for (Compression one : values()) {

@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How many WebSockets an address may ask for. It is asked before any work is done for a socket, so
- * this process counts by itself. On the event loop of the request.
+ * Rate-limits WebSocket handshakes per client address. The check precedes any work for the socket,
+ * so it is counted per process. Runs on the request's event loop.
  */
 final class ConnectionLimit {
 
@@ -19,7 +19,7 @@ final class ConnectionLimit {
   private final Rate rate;
 
   /**
-   * @param limiter of this process alone, which answers at once
+   * @param limiter a process-local limiter that completes immediately
    */
   ConnectionLimit(HttpConfig config, RateLimiter limiter) {
     this.addresses = new ClientAddress(config::trusts);
@@ -27,7 +27,7 @@ final class ConnectionLimit {
     this.rate = config.connects();
   }
 
-  /** How long the client has to wait; empty: it may go on. */
+  /** Returns how long the client must wait, or empty if the handshake may proceed. */
   Optional<Duration> wait(HttpServerRequest request) {
     String network = ClientAddress.network(addresses.of(request));
     return switch (limiter.acquire(network, rate, 1).toCompletableFuture().join()) {

@@ -29,33 +29,34 @@ import javax.net.ssl.X509KeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one port of a process: health and metrics by itself, {@code /ws} by the gateway, everything
- * else by the API, as far as this process has these roles. One listening socket, one acceptor and
- * handler per event loop.
+ * The HTTP server on a process's single port. It serves health checks and metrics, and delegates
+ * {@code /ws} to the gateway and everything else to the API if the process has those roles. There
+ * is one listening socket, with one acceptor and handler per event loop.
  */
 public final class HttpFront {
 
   /**
-   * Longest request line, and longest header block. An access token is under a kilobyte; a search
-   * of 1,000 characters takes up to 12,000 bytes when it is percent-encoded.
+   * Maximum size of the request line and of the header block. An access token is under a kilobyte;
+   * a search query of 1,000 characters takes up to 12,000 bytes when percent-encoded.
    */
   private static final int MAX_HEADER_BYTES = 16 * 1024;
 
   /**
-   * How long the API goes on before the port closes, ending each connection with its answer: were
-   * one closed while a request comes in on it, a proxy could not know whether to repeat that.
+   * How long the API keeps serving before the port closes. During this time, each response closes
+   * its connection. If a connection were closed while a request arrives, a proxy could not know
+   * whether to retry it.
    */
   public static final Duration FAREWELL = Duration.ofSeconds(1);
 
-  /** How long requests under way may take when the port closes. */
+  /** How long in-flight requests may take after the port closes. */
   private static final Duration GRACE = Duration.ofSeconds(5);
 
-  /** How often to look for connections without a request. */
+  /** How often to check for connections that have not sent a request. */
   private static final long LOOK_MILLIS = 1_000;
 
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
-  /** Who answers besides this class; null for a role that this process does not have. */
+  /** The handlers of the gateway and API roles. Null if this process does not have the role. */
   public record Handlers(
       @Nullable Handler<HttpServerRequest> gateway, @Nullable Handler<HttpServerRequest> api) {}
 
@@ -81,9 +82,9 @@ public final class HttpFront {
   private @Nullable String deploymentId;
 
   /**
-   * @param certificate what it speaks TLS with; null for plain HTTP
-   * @param limiter counts the WebSockets that each address asks for, in this process alone
-   * @param farewell {@link #FAREWELL} where others can answer in this process's place
+   * @param certificate the TLS key manager, or null for plain HTTP
+   * @param limiter counts WebSocket handshakes per address, in this process only
+   * @param farewell {@link #FAREWELL} if other processes can take over the traffic
    */
   public HttpFront(
       Vertx vertx,
@@ -127,12 +128,12 @@ public final class HttpFront {
     this.stopDelay = stopDelay;
   }
 
-  /** How many event loops share the port. */
+  /** Returns the number of event loops that share the port. */
   public static int eventLoops() {
     return Math.max(2, Runtime.getRuntime().availableProcessors());
   }
 
-  /** Finds out before any work is done that nobody can listen there. */
+  /** Fails early if the port cannot be bound. */
   public static void requireFree(HttpConfig config) throws StartFailure {
     try (ServerSocket socket = new ServerSocket()) {
       socket.setReuseAddress(true);
@@ -142,7 +143,7 @@ public final class HttpFront {
     }
   }
 
-  /** Listens; blocks until it does. */
+  /** Starts the server and blocks until it is listening. */
   public void start() throws StartFailure {
     try {
       deploymentId =
@@ -175,8 +176,8 @@ public final class HttpFront {
   }
 
   /**
-   * Stops listening, and blocks until the requests under way are answered, within a bound;
-   * connections taken over by the gateway are its own.
+   * Stops listening and waits, with a timeout, for in-flight requests. The gateway closes the
+   * connections it has taken over.
    */
   public void stop() throws Exception {
     String id = deploymentId;
@@ -197,7 +198,7 @@ public final class HttpFront {
     if (certificate != null) {
       options
           .setSsl(true)
-          .setUseAlpn(false) // HTTP/2 could not become a WebSocket
+          .setUseAlpn(false) // WebSocket upgrades need HTTP/1.1
           .setKeyCertOptions(KeyCertOptions.wrap(certificate));
     }
     return options
@@ -297,7 +298,7 @@ public final class HttpFront {
         .end(body);
   }
 
-  /** One event loop's share of the port. */
+  /** The server instance of one event loop. */
   private final class Listener extends VerticleBase {
 
     private @Nullable HttpServer server;

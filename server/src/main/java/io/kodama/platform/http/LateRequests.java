@@ -9,41 +9,41 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Closes connections on which no request arrives in time. A client that sends one more byte of a
- * header now and then is never idle, and would hold its connection for ever (slow loris). On one
- * event loop.
+ * Closes connections that do not send complete request headers in time. A client that sends an
+ * occasional header byte is never idle and could otherwise hold its connection forever (Slowloris).
+ * Confined to one event loop.
  */
 final class LateRequests {
 
   private final long patienceNanos;
 
-  /** Connections that owe a request, and since when. */
+  /** The connections waiting for a request, with the time at which the wait began. */
   private final Map<HttpConnection, Long> waiting = new HashMap<>();
 
   LateRequests(Duration patience) {
     this.patienceNanos = patience.toNanos();
   }
 
-  /** A new connection. */
+  /** Starts the timeout for a new connection. */
   void connected(HttpConnection connection) {
     connection.closeHandler(closed -> waiting.remove(connection));
     await(connection);
   }
 
-  /** A request has come, up to its body; after the answer the next one is awaited. */
+  /** Stops the timeout because the request headers have arrived. It restarts after the response. */
   void arrived(HttpServerRequest request) {
     HttpConnection connection = request.connection();
     waiting.remove(connection);
     request.response().endHandler(answered -> await(connection));
   }
 
-  /** A request has come that may make something else of its connection. */
+  /** Stops the timeout permanently for a request that may upgrade its connection. */
   void arrivedLast(HttpServerRequest request) {
     waiting.remove(request.connection());
     request.response().putHeader("Connection", "close");
   }
 
-  /** Called now and then. */
+  /** Closes the connections that have timed out. Called periodically. */
   void close() {
     long now = System.nanoTime();
     List<HttpConnection> late = new ArrayList<>();

@@ -5,9 +5,9 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
 
 /**
- * Who may read the metrics: by the client's address, which a trusted proxy tells. What another
- * proxy passes on may come from anywhere, however near the proxy itself is, and is refused. Any
- * event loop.
+ * Restricts the metrics endpoint by client address, as reported by a trusted proxy if there is one.
+ * Requests forwarded by an untrusted proxy could come from anywhere and are rejected, even if the
+ * proxy's own address is allowed. Callable from any event loop.
  */
 final class MetricsAccess {
 

@@ -7,22 +7,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The page, which also is what others make a link's preview from: title, description and picture of
- * the server. Previews want whole addresses, so the page has the one by which it was asked for. It
- * is the same for each of its paths, and tells of no room, person or invitation. Any event loop.
+ * The web app's index page, including the Open Graph title, description and image used for link
+ * previews. Previews need absolute URLs, so the page contains the origin it was requested from. It
+ * is identical for all paths and reveals nothing about rooms, users or invitations. Callable from
+ * any event loop.
  */
 final class Page {
 
   private static final Pattern OWN_PATH =
       Pattern.compile("(?<=<meta property=\"og:(url|image)\" content=\")(?=/)");
 
-  /** Before each path of this server that the page names. */
+  /** Matches the position before each root-relative URL in the page. */
   private static final Pattern LINK = Pattern.compile("(?<=(?:href|src|content)=\")(?=/)");
 
   private static final Pattern NAME =
       Pattern.compile("(?<=<meta property=\"og:title\" content=\")[^\"]*");
 
-  /** What can stand in an address; anything else a client may have made up. */
+  /** A valid origin. Anything else may have been forged by the client. */
   private static final Pattern ADDRESS =
       Pattern.compile("https?://([A-Za-z0-9.-]{1,255}|\\[[0-9A-Fa-f:.]{2,45}])(:[0-9]{1,5})?");
 
@@ -30,13 +31,13 @@ final class Page {
   private volatile String html;
   private final ClientAddress addresses;
 
-  /** The one given out last: nearly everybody comes by the same address. */
+  /** The most recent rendering. Nearly all clients use the same origin. */
   private volatile Addressed last;
 
   private record Addressed(String address, String html, WebFile file) {}
 
   /**
-   * @param basePath what stands before all paths here; empty, or begins with a slash
+   * @param basePath the prefix of all paths; empty, or starting with a slash
    */
   Page(String path, byte[] html, ClientAddress addresses, String basePath) {
     this.path = path;
@@ -45,7 +46,7 @@ final class Page {
     this.last = addressed("", this.html);
   }
 
-  /** Its scripts ask the page where they are. */
+  /** Prefixes the page's links and records the base path for its scripts. */
   private static String below(String basePath, String html) {
     return basePath.isEmpty()
         ? html
@@ -54,7 +55,7 @@ final class Page {
             .replaceFirst("<html", "<html data-base=\"" + basePath + "\"");
   }
 
-  /** The server is called so from now on. */
+  /** Sets the server name used in link previews. */
   void rename(String name) {
     String escaped =
         name.replace("&", "&amp;")

@@ -8,15 +8,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the log of proxies that are not set up for a chat, which nobody sees otherwise: the page
- * loads, and something is wrong. Each thing once for each address, for so many of them. Any event
- * loop.
+ * Logs warnings about misconfigured reverse proxies, which are otherwise hard to notice because the
+ * web app still loads. Each problem is logged once per address, for a limited number of addresses.
+ * Callable from any event loop.
  */
 final class ProxyHints {
 
   private static final Logger LOG = LoggerFactory.getLogger(ProxyHints.class);
 
-  /** Clients of all kinds may send what looks like a proxy's; they are not to fill the log. */
+  /** Any client can send proxy headers, so the number of warnings is bounded. */
   private static final int MOST = 20;
 
   private final HttpConfig config;
@@ -39,7 +39,7 @@ final class ProxyHints {
     }
   }
 
-  /** Has a look at a request for a WebSocket. */
+  /** Checks a WebSocket handshake for a missing Upgrade header. */
   void lookAtSocket(HttpServerRequest request) {
     if (request.headers().contains("Sec-WebSocket-Key")
         && !request.headers().contains("Upgrade")

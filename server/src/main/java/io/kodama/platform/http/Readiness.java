@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 
-/** Whether this process can do its work now, by dependency. Any thread; the checks do not block. */
+/**
+ * The readiness of this process, with one check per dependency. Thread-safe; the checks do not
+ * block.
+ */
 public final class Readiness {
 
   private record Check(String name, BooleanSupplier isReady) {}
@@ -17,17 +20,20 @@ public final class Readiness {
     checks.add(new Check(name, isReady));
   }
 
-  /** From now on not ready: load balancers are to look elsewhere before connections are moved. */
+  /**
+   * Reports not ready from now on, so that load balancers route elsewhere before connections are
+   * moved.
+   */
   public void drain() {
     draining = true;
   }
 
-  /** Everything that is checked, for the answer to an operator. */
+  /** Returns the names of all checks, for the health response. */
   List<String> names() {
     return checks.stream().map(Check::name).toList();
   }
 
-  /** The names of what does not answer; empty when ready. */
+  /** Returns the names of the failing checks, or an empty list if the process is ready. */
   public List<String> failing() {
     List<String> failing = new ArrayList<>();
     if (draining) {

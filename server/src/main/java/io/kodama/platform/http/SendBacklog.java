@@ -5,9 +5,9 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.impl.ConnectionBase;
 
 /**
- * What the kernel takes of an answer beyond what is on its way. Left to itself that is megabytes
- * for each connection: an event loop fills them in one go when a hundred downloads begin, and the
- * messages on that loop wait for it.
+ * Limits the unsent response data that the kernel buffers. The default is megabytes per connection.
+ * When a hundred downloads start, an event loop fills those buffers in one pass and delays the
+ * messages on that loop.
  */
 public final class SendBacklog {
 
@@ -15,7 +15,7 @@ public final class SendBacklog {
 
   private SendBacklog() {}
 
-  /** For the connection of a request, from now on; only Linux has the means. */
+  /** Applies the limit to the request's connection from now on. Effective only on Linux. */
   public static void limit(HttpServerRequest request) {
     ((ConnectionBase) request.connection())
         .channelHandlerContext()

@@ -4,7 +4,10 @@ import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 
-/** What the API role answers: the HTTP API, and the web UI at every other path. Any event loop. */
+/**
+ * Routes the requests of the API role to the HTTP API or, for all other paths, to the web app.
+ * Callable from any event loop.
+ */
 public final class Site implements Handler<HttpServerRequest> {
 
   private static final String API = "/api";

@@ -9,10 +9,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One file of the web UI, ready to be sent.
+ * A static file of the web app, ready to send.
  *
- * @param compressed the same in smaller forms, the smallest first; none where that gains little
- * @param tag its entity tag (RFC 9110, 8.8.3): weak, since all forms share it
+ * @param compressed the compressed variants, smallest first; empty if compression saves little
+ * @param tag the entity tag (RFC 9110, 8.8.3), which is weak because all variants share it
  */
 record WebFile(Buffer plain, Map<Compression, Buffer> compressed, String contentType, String tag) {
 
@@ -38,7 +38,8 @@ record WebFile(Buffer plain, Map<Compression, Buffer> compressed, String content
           Map.entry("wasm", "application/wasm"));
 
   /**
-   * @param forms as the build made them; without any, it is compressed here if it is worth it
+   * @param forms the precompressed variants from the build. If there are none, the file is
+   *     compressed here when worthwhile.
    */
   static WebFile of(String path, byte[] bytes, Map<Compression, byte[]> forms) {
     String ending = path.substring(path.lastIndexOf('.') + 1);
@@ -56,7 +57,7 @@ record WebFile(Buffer plain, Map<Compression, Buffer> compressed, String content
     return type.startsWith("text/") || type.endsWith("json") || type.endsWith("xml");
   }
 
-  /** Null when less than a tenth would be saved. */
+  /** Returns null if compression saves less than 10%. */
   private static byte @Nullable [] compress(byte[] bytes) {
     byte[] compressed = Compression.gzip(bytes);
     return compressed.length < bytes.length * 0.9 ? compressed : null;

@@ -15,17 +15,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the files of the web UI from memory. Only what was found under {@code /web} of the class
- * path when the server started can be served, whatever path is asked for. A path without a file is
- * one of the UI's own, if a browser navigates to it: it gets the page. Any event loop.
+ * Serves the web app's static files from memory. Only files found under {@code /web} on the class
+ * path at startup can be served, whatever path is requested. A browser navigation to a path without
+ * a file is treated as a client-side route and receives the index page. Callable from any event
+ * loop.
  */
 public final class WebUi implements Handler<HttpServerRequest> {
 
   /**
-   * Scripts, styles and everything else from this server only, nothing inline: what gets into a
-   * page by way of a message cannot run. {@code 'self'} covers the WebSocket too (CSP level 3).
+   * Builds the Content Security Policy. Scripts, styles and other resources load only from this
+   * server and nothing runs inline, so content injected through a message cannot execute. {@code
+   * 'self'} also covers the WebSocket (CSP level 3).
    *
-   * @param around what pages may show it in a frame
+   * @param around the origins that may embed the page in a frame
    */
   private static String policy(String files, String around) {
     return String.join(
@@ -47,7 +49,7 @@ public final class WebUi implements Handler<HttpServerRequest> {
   private static final String PAGE = "/index.html";
   private static final String ASSETS = "/assets/";
 
-  /** What other pages take into their own: scripts, and a room in a frame. */
+  /** Resources that other sites embed: scripts, and a room in an iframe. */
   private static final String EMBED = "/embed/";
 
   private final Map<String, WebFile> files = new HashMap<>();
@@ -56,8 +58,8 @@ public final class WebUi implements Handler<HttpServerRequest> {
   private final String embedPolicy;
 
   /**
-   * @param contents by path below the root, without a slash before it; {@code x.gz} and {@code
-   *     x.br} beside {@code x} are the same, compressed
+   * @param contents file contents by relative path, without a leading slash. {@code x.gz} and
+   *     {@code x.br} are compressed variants of {@code x}.
    */
   WebUi(
       Map<String, byte[]> contents,
@@ -82,11 +84,11 @@ public final class WebUi implements Handler<HttpServerRequest> {
   }
 
   /**
-   * The UI that was built into this program.
+   * Loads the web app that is bundled with the server.
    *
-   * @param addresses by which the page knows its own
-   * @param files where pictures, films and sound come from besides this server
-   * @param config whose pages may have a room in them, and where this is
+   * @param addresses determines the origin used in the index page
+   * @param files an additional origin for images, video and audio
+   * @param config supplies the origins that may embed a room, and the base path
    */
   public static WebUi load(ClientAddress addresses, Optional<String> files, HttpConfig config) {
     return new WebUi(
@@ -97,7 +99,7 @@ public final class WebUi implements Handler<HttpServerRequest> {
         config.basePath());
   }
 
-  /** What a link to the server is called where it is posted; any thread. */
+  /** Sets the server name shown in link previews. Callable from any thread. */
   public void rename(String name) {
     page.rename(name);
   }
@@ -166,7 +168,7 @@ public final class WebUi implements Handler<HttpServerRequest> {
         .set("Referrer-Policy", "no-referrer")
         .set("Cross-Origin-Opener-Policy", "same-origin");
     if (isForOthers) {
-      headers.set("Access-Control-Allow-Origin", "*"); // files that anybody can read
+      headers.set("Access-Control-Allow-Origin", "*"); // these files are public
     }
   }
 

@@ -1,7 +1,7 @@
 /**
- * The one port of a process ({@link io.kodama.http.HttpFront}): TLS, health, metrics and the web
- * chat are answered here, WebSockets and the API by the handlers that it is given. Also who may
- * connect how often, and who may read the metrics.
+ * The HTTP server on a process's single port ({@link io.kodama.http.HttpFront}). It handles TLS,
+ * health checks, metrics and the web app, and delegates WebSockets and the API to the given
+ * handlers. It also rate-limits connections and restricts access to metrics.
  */
 @NullMarked
 package io.kodama.platform.http;

@@ -5,16 +5,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Makes ids that are positive, unique and ordered by time: 41 bits of milliseconds since
- * 2026-01-01T00:00Z, 10 bits of node number, 12 bits of counter; good until 2095. Any thread;
- * neither locks nor blocks beyond what {@link NodeNumber#current} does.
+ * Generates positive, unique, time-ordered ids: 41 bits of milliseconds since 2026-01-01T00:00Z, 10
+ * bits of node number and 12 bits of counter, which lasts until 2095. Thread-safe and lock-free;
+ * blocks only when {@link NodeNumber#current} does.
  *
- * <p>A clock that jumps back changes nothing: ids go on from the last millisecond used. More than
- * 4,096 ids in one millisecond borrow from the next.
+ * <p>If the clock jumps back, ids continue from the last millisecond used. More than 4,096 ids in
+ * one millisecond borrow from the next.
  *
- * <p>The right to the number is looked at before and after the clock: a process that is stopped in
- * between, and wakes when its number is another's, throws the time away and begins again. One that
- * is stopped after it may use the id whenever it wakes.
+ * <p>The lease on the node number is checked before and after reading the clock. A process that
+ * pauses in between and loses its number discards the timestamp and retries. A process that pauses
+ * after the second check may use the id whenever it resumes.
  */
 public final class IdGenerator implements LongSupplier {
 
@@ -26,8 +26,7 @@ public final class IdGenerator implements LongSupplier {
   private final InstantSource clock;
 
   /**
-   * Milliseconds and counter of the last id, as one number, so that one compare-and-set advances
-   * both.
+   * The milliseconds and counter of the last id, packed so that one compare-and-set advances both.
    */
   private final AtomicLong last = new AtomicLong();
 
@@ -37,9 +36,9 @@ public final class IdGenerator implements LongSupplier {
   }
 
   /**
-   * A new id.
+   * Returns a new id.
    *
-   * @throws IllegalStateException when there is no node number, see {@link NodeNumber#current}
+   * @throws IllegalStateException if no node number is available, see {@link NodeNumber#current}
    */
   @Override
   public long getAsLong() {

@@ -1,39 +1,37 @@
 package io.kodama.platform.ids;
 
-/** Where a process has the node number of its ids from. */
+/** Provides the node number that a process uses in its ids. */
 public interface NodeNumber extends AutoCloseable {
 
-  /** Highest node number; ten bits of an id. */
+  /** The highest node number. It occupies ten bits of an id. */
   int MAX = 1023;
 
   /**
-   * The right to make ids under a number, for as long as it is held. An id is unique when its time
-   * was read while the right was held: whatever pause comes after that, its number and time belong
-   * to this process alone.
+   * A lease on a node number. An id is unique if its timestamp was read while the lease was held:
+   * that number and timestamp belong to this process alone, however long it pauses afterwards.
    */
   interface Right {
 
     int number();
 
-    /** Whether it is held at this moment; one that is not will never be again. */
+    /** Returns true if the lease is currently held. An expired lease is never held again. */
     boolean isHeld();
   }
 
   /**
-   * The right that is held at this moment. Any thread; does not block while there is one, and waits
-   * for one, within a bound of seconds, otherwise.
+   * Returns the current lease. Blocks for up to a few seconds if there is none. Thread-safe.
    *
-   * @throws IllegalStateException when there was none within the bound
+   * @throws IllegalStateException if no lease was acquired in time
    */
   Right current();
 
   boolean isReady();
 
-  /** Gives the number up. Idempotent. */
+  /** Releases the number. Idempotent. */
   @Override
   void close();
 
-  /** The number of the only process there is. */
+  /** Returns a fixed number, for single-process deployments. */
   static NodeNumber fixed(int number) {
     Right always =
         new Right() {

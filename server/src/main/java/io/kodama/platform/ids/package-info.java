@@ -1,6 +1,6 @@
 /**
- * Port: time-sortable 64-bit ids made without a round trip ({@link io.kodama.ids.IdGenerator}),
- * from a node number that is fixed in one process and leased in a cluster. Adapter: {@code .redis}.
+ * Time-sortable 64-bit ids that need no round trip ({@link io.kodama.ids.IdGenerator}). The node
+ * number is fixed in a single process and leased in a cluster. The adapter is in {@code .redis}.
  */
 @NullMarked
 package io.kodama.platform.ids;

@@ -17,19 +17,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes an emoji of a PNG, JPEG, WebP or GIF: small, with what can be seen through, and with
- * nothing in it but what is seen. One that moves keeps its size and its frames. Any thread; blocks.
- * One is worked on at a time.
+ * Converts a PNG, JPEG, WebP or GIF into a custom emoji image: downscaled, with transparency
+ * preserved and metadata removed. An animated image keeps its size and frames. Thread-safe; blocks,
+ * and processes one image at a time.
  */
 public final class EmojiPicture {
 
-  /** Pixels of the longer side, enough for the sharpest screens. */
+  /** The length of the longer side in pixels, sufficient for high-density screens. */
   public static final int SIDE = 128;
 
-  /** One that moves, on each side. */
+  /** The maximum width and height of an animated image. */
   public static final int MOVING_SIDE = 512;
 
-  /** Before it is made small: what one can hold in memory without thinking. */
+  /** The maximum size before downscaling, which bounds memory use. */
   private static final int MAX_PIXELS = 16_000_000;
 
   private static final int OPAQUE = 0xFF;
@@ -38,19 +38,19 @@ public final class EmojiPicture {
 
   private final Semaphore turn = new Semaphore(1, true);
 
-  /** What came of a picture. */
+  /** The result of processing an image. */
   public sealed interface Outcome {
 
     record Made(ByteBuffer bytes, String contentType) implements Outcome {}
 
-    /** It is none, of another kind, or broken. */
+    /** The data is not an image, has an unsupported format, or is corrupt. */
     record NoPicture() implements Outcome {}
 
-    /** It has too many pixels. */
+    /** The image has too many pixels. */
     record TooLarge() implements Outcome {}
   }
 
-  /** Never throws because of what the bytes are. */
+  /** Never throws because of the content. */
   public Outcome make(byte[] bytes) {
     Optional<Format> format = Format.of(bytes);
     if (format.isEmpty()) {
@@ -112,7 +112,7 @@ public final class EmojiPicture {
     return Math.max(image.getWidth(), image.getHeight());
   }
 
-  /** Each pixel is the mean of those it stands for; what cannot be seen has no colour. */
+  /** Downscales by averaging source pixels, weighting colours by their opacity. */
   private static BufferedImage small(BufferedImage image) {
     int wide = image.getWidth();
     int high = image.getHeight();

@@ -4,17 +4,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** A kind of picture, known by its first bytes whatever it is said to be. */
+/** An image format, detected from the first bytes regardless of the declared type. */
 enum Format {
   PNG("png", "\u0089PNG\r\n\u001a\n", 0),
   JPEG("jpeg", "\u00ff\u00d8\u00ff", 0),
   GIF("gif", "GIF8", 0),
   WEBP("webp", "WEBP", 8);
 
-  /** So many first bytes tell. */
+  /** The number of leading bytes needed for detection. */
   static final int LONGEST = 12;
 
-  /** What Java calls it. */
+  /** The ImageIO format name. */
   private final String reader;
 
   private final String mark;

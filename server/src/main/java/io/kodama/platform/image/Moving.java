@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A picture that moves, with nothing in it but its frames: its parts are copied one by one, and
- * those that show nothing (comments, Exif, XMP, whatever else somebody put there) are left out. GIF
- * (89a), PNG with {@code acTL}, WebP with {@code ANIM}.
+ * An animated image reduced to its frames. Its chunks are copied one by one, omitting those that
+ * are not displayed (comments, Exif, XMP and any other data). Supports GIF (89a), PNG with {@code
+ * acTL}, and WebP with {@code ANIM}.
  *
- * @param width the widest of it, frames included
+ * @param width the maximum width of the canvas and all frames
  */
 record Moving(ByteBuffer bytes, int width, int height) {
 
@@ -23,7 +23,7 @@ record Moving(ByteBuffer bytes, int width, int height) {
 
   private static final Set<String> OF_WEBP = Set.of("VP8X", "ANIM", "ANMF", "VP8 ", "VP8L", "ALPH");
 
-  /** In the first byte of {@code VP8X}: there is Exif, XMP, or a table of colours. */
+  /** The flags in the first byte of {@code VP8X} for Exif, XMP and a colour profile. */
   private static final int EXTRAS = 0x08 | 0x04 | 0x20;
 
   private static final int GIF_EXTENSION = 0x21;
@@ -32,14 +32,14 @@ record Moving(ByteBuffer bytes, int width, int height) {
   private static final int GIF_CONTROL = 0xF9;
   private static final int GIF_APPLICATION = 0xFF;
 
-  /** How often it begins anew; no other application's part shows anything. */
+  /** The application extensions that set the loop count. No other affects display. */
   private static final Set<String> GIF_LOOPS = Set.of("NETSCAPE2.0", "ANIMEXTS1.0");
 
   /**
-   * Empty for one that stands still.
+   * Returns empty for a still image.
    *
-   * @throws IOException when it is broken
-   * @throws RuntimeException when it ends too early
+   * @throws IOException if the image is corrupt
+   * @throws RuntimeException if it is truncated
    */
   static Optional<Moving> of(byte[] bytes, Format format) throws IOException {
     return switch (format) {
@@ -114,7 +114,7 @@ record Moving(ByteBuffer bytes, int width, int height) {
         frames++;
         width = Math.max(width, edge(in, from + 1));
         height = Math.max(height, edge(in, from + 3));
-        in.position(from + 11 + palette(in.get(from + 9))); // behind the least size of a code
+        in.position(from + 11 + palette(in.get(from + 9))); // after the minimum LZW code size
         shows = true;
       } else if (kind == GIF_EXTENSION) {
         shows = shows(in, Byte.toUnsignedInt(in.get()));
@@ -129,7 +129,7 @@ record Moving(ByteBuffer bytes, int width, int height) {
     return frames > 1 ? Optional.of(out.moving(width, height)) : Optional.empty();
   }
 
-  /** Where a frame ends, in pixels. */
+  /** Returns the right or bottom edge of a frame, in pixels. */
   private static int edge(ByteBuffer in, int at) {
     return Short.toUnsignedInt(in.getShort(at)) + Short.toUnsignedInt(in.getShort(at + 4));
   }
@@ -151,7 +151,7 @@ record Moving(ByteBuffer bytes, int width, int height) {
     }
   }
 
-  /** How many bytes its colours take. */
+  /** Returns the size of the colour table in bytes. */
   private static int palette(byte flags) {
     return (flags & 0x80) == 0 ? 0 : 3 << ((flags & 7) + 1);
   }
@@ -162,7 +162,7 @@ record Moving(ByteBuffer bytes, int width, int height) {
     return new String(name, StandardCharsets.ISO_8859_1);
   }
 
-  /** What is kept of a file. */
+  /** Copies selected chunks of a file. */
   private static final class Parts {
 
     private final ByteBuffer in;
@@ -176,7 +176,7 @@ record Moving(ByteBuffer bytes, int width, int height) {
       copyIf(true, from, length);
     }
 
-    /** Goes on behind the part, whether it is kept or not. */
+    /** Advances past the chunk, whether or not it is copied. */
     void copyIf(boolean isKept, int from, int length) throws IOException {
       if (length <= 0 || length > in.limit() - from) {
         throw new IOException("a part is longer than its file");

@@ -14,20 +14,20 @@ import javax.imageio.stream.MemoryCacheImageInputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How a camera was held, as Exif counts it: 1 to 8. */
+/** Reads the Exif orientation of an image, a value from 1 to 8. */
 final class Orientation {
 
   private static final Logger LOG = LoggerFactory.getLogger(Orientation.class);
   static final int UPRIGHT = 1;
 
-  /** From here on the picture lies on its side: its width is shown as its height. */
+  /** From this value on, the image is rotated by 90 degrees, so width and height are swapped. */
   private static final int ON_ITS_SIDE = 5;
 
   private Orientation() {}
 
   /**
-   * @param bytes of the picture, from its beginning; they are closed
-   * @return upright where it is not known
+   * @param bytes the image, from its start; closed by this method
+   * @return {@link #UPRIGHT} if the orientation is unknown
    */
   static int of(ImageInputStream bytes, Format format) {
     if (format != Format.JPEG) {
@@ -36,7 +36,7 @@ final class Orientation {
     try (bytes) {
       for (JPEGSegment segment : JPEGSegmentUtil.readSegments(bytes, JPEG.APP1, "Exif")) {
         try (InputStream data = segment.data()) {
-          data.skipNBytes(1); // fills the mark up to an even length
+          data.skipNBytes(1); // padding after the signature
           Directory exif = new TIFFReader().read(new MemoryCacheImageInputStream(data));
           Entry entry = exif.getEntryById(TIFF.TAG_ORIENTATION);
           return entry != null && entry.getValue() instanceof Number number

@@ -16,13 +16,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A program that makes a JPEG of what Java does not read: the photographs of phones, HEIC and AVIF.
- * It is called with both files and no shell, and bound in memory, time and what it writes; where
- * Linux cannot bind it, it is not called.
+ * Runs an external program to convert HEIC and AVIF photos, which Java cannot read, to JPEG. The
+ * program is started without a shell, with the input and output file as arguments, and with limits
+ * on memory, time and output size. It is not run if Linux cannot enforce these limits.
  */
 final class OutsideDecoder {
 
-  /** How files of ISO 23008-12 and its relatives say what they are, after their first 8 bytes. */
+  /** The brands of ISO 23008-12 and related formats, which follow the first 8 bytes. */
   private static final Set<String> BRANDS =
       Set.of("heic", "heix", "heim", "heis", "hevc", "hevx", "mif1", "msf1", "avif", "avis");
 
@@ -45,7 +45,7 @@ final class OutsideDecoder {
   private final List<String> names;
 
   /**
-   * @param names of the programs; the first that is there is taken, none where there is none
+   * @param names the candidate programs; the first one installed is used
    */
   OutsideDecoder(List<String> names) {
     this.names = List.copyOf(names);
@@ -57,7 +57,9 @@ final class OutsideDecoder {
     return text.startsWith("ftyp", 4) && BRANDS.contains(text.substring(8));
   }
 
-  /** The program wrote no image. The message has its output, for the server's log. */
+  /**
+   * Thrown when the program wrote no image. The message contains its output, for the server log.
+   */
   static final class RefusedException extends IOException {
 
     private static final long serialVersionUID = 1L;
@@ -109,7 +111,7 @@ final class OutsideDecoder {
         .filter(Files::isExecutable);
   }
 
-  /** As one line: the text may quote an uploaded file. */
+  /** Returns the start of the error output as one line, because it may quote an uploaded file. */
   private static String beginning(Path errors) throws IOException {
     try (InputStream in = Files.newInputStream(errors)) {
       String text = new String(in.readNBytes(MAX_ERROR_BYTES), StandardCharsets.UTF_8);
@@ -117,7 +119,7 @@ final class OutsideDecoder {
     }
   }
 
-  /** Returns how the program ended, in words. */
+  /** Runs the program and returns a description of how it ended. */
   private static String run(Path program, Path picture, Path target, Path errors)
       throws IOException {
     Process process =

@@ -12,15 +12,15 @@ import org.apache.pdfbox.pdmodel.common.PDRectangle;
 import org.apache.pdfbox.rendering.ImageType;
 import org.apache.pdfbox.rendering.PDFRenderer;
 
-/** The first page of a PDF; of one that asks for a password there is none. */
+/** Renders the first page of a PDF. Password-protected files are not rendered. */
 final class PdfPage {
 
-  /** So many bytes may stand before the mark of a PDF, and its length. */
+  /** The PDF signature must occur within this many leading bytes. */
   static final int MARK_WITHIN = 1024;
 
   private static final String MARK = "%PDF-";
 
-  /** What is higher, for its width, is drawn narrower: a receipt, or a list without pages. */
+  /** Taller pages, such as receipts or unpaginated lists, are rendered narrower. */
   private static final float HIGHEST = 2f * Previews.WIDEST;
 
   private PdfPage() {}
@@ -38,7 +38,7 @@ final class PdfPage {
       float height = isOnItsSide ? shown.getWidth() : shown.getHeight();
       float scale = Math.min(Previews.WIDEST / width, HIGHEST / height);
       if (!(width * scale >= 1 && height * scale >= 1)) {
-        return Optional.empty(); // a line, or no size at all
+        return Optional.empty(); // the page has no usable area
       }
       PDFRenderer renderer = new PDFRenderer(document);
       renderer.setSubsamplingAllowed(true);

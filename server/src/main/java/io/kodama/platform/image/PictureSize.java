@@ -12,15 +12,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How large a picture is shown, in pixels: turned as the camera was held. Only its beginning is
- * read, whatever it would unpack to.
+ * The display size of an image in pixels, after applying its Exif orientation. Only the header is
+ * read, whatever the decoded size would be.
  */
 public record PictureSize(int width, int height) {
 
   private static final Logger LOG = LoggerFactory.getLogger(PictureSize.class);
 
   /**
-   * Empty for what is no PNG, JPEG, WebP or GIF, or is broken. Never throws because of the bytes.
+   * Returns empty if the file is corrupt or is not a PNG, JPEG, WebP or GIF. Never throws because
+   * of the content.
    */
   public static Optional<PictureSize> of(Path file) {
     try {

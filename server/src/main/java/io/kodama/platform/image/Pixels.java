@@ -20,8 +20,8 @@ import javax.imageio.stream.ImageOutputStream;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 
 /**
- * A rectangle of opaque colours, {@code 0xRRGGBB} of sRGB, row by row. Transparent areas are filled
- * with a background colour.
+ * An opaque image as sRGB {@code 0xRRGGBB} values, row by row. Transparent areas are filled with a
+ * background colour.
  */
 final class Pixels {
 
@@ -75,7 +75,7 @@ final class Pixels {
     return new Pixels(colours, image.getWidth(), image.getHeight());
   }
 
-  /** The colours of a picture with how far each can be seen through, {@code 0xAARRGGBB}. */
+  /** Returns the pixels of an image with their alpha, as {@code 0xAARRGGBB}. */
   static int[] seeThrough(BufferedImage image) {
     ColorModel model = image.getColorModel();
     int width = image.getWidth();
@@ -89,7 +89,10 @@ final class Pixels {
         : standard.getRGB(0, 0, width, image.getHeight(), null, 0, width);
   }
 
-  /** Photographs: Java asks the model of colours for each pixel, which takes ten times as long. */
+  /**
+   * Fast path for photos. Java would query the colour model for each pixel, which takes ten times
+   * as long.
+   */
   private static int[] opaque(byte[] blueGreenRed) {
     int[] colours = new int[blueGreenRed.length / 3];
     int at = 0;
@@ -110,7 +113,7 @@ final class Pixels {
     return height;
   }
 
-  /** Without what is beyond a square: a line of pixels, where some were left out in reading. */
+  /** Crops to a square, removing the extra row or column that subsampling can leave. */
   Pixels square() {
     if (width == height) {
       return this;
@@ -134,7 +137,7 @@ final class Pixels {
         && !model.hasAlpha()
         && image.getRaster().getTransferType() == DataBuffer.TYPE_BYTE
         && image.getRaster().getNumBands() == own.getNumComponents()) {
-      // Photographs: without the way round by Java's own colours it takes a quarter of the time.
+      // Fast path for photos: converting directly between the profiles takes a quarter of the time.
       BufferedImage standard = new BufferedImage(width, height, BufferedImage.TYPE_3BYTE_BGR);
       ICC_Profile[] way = {own.getProfile(), ICC_Profile.getInstance(ColorSpace.CS_sRGB)};
       new ColorConvertOp(way, null).filter(image.getRaster(), standard.getRaster());
@@ -144,7 +147,7 @@ final class Pixels {
         .filter(image, new BufferedImage(width, height, BufferedImage.TYPE_INT_ARGB));
   }
 
-  /** As they stand: Java takes shades of grey for amounts of light, and would make them paler. */
+  /** Reads grey values unconverted. Java treats them as linear light and would brighten them. */
   private static int[] greys(BufferedImage image) {
     Raster raster = image.getRaster();
     int[] sizes = image.getColorModel().getComponentSize();
@@ -173,7 +176,7 @@ final class Pixels {
     return mixed;
   }
 
-  /** The same, at most so many pixels wide; each is the mean of those it stands for. */
+  /** Downscales to the given maximum width by averaging source pixels. */
   Pixels atMost(int most) {
     if (width <= most) {
       return this;
@@ -210,9 +213,9 @@ final class Pixels {
   }
 
   /**
-   * Upright, where a camera noted how it was held.
+   * Rotates and mirrors the image according to its Exif orientation.
    *
-   * @param orientation 1 to 8, as Exif counts them; anything else is upright
+   * @param orientation 1 to 8; any other value leaves it unchanged
    */
   Pixels upright(int orientation) {
     if (orientation < 2 || orientation > 8) {
@@ -251,7 +254,7 @@ final class Pixels {
     return image;
   }
 
-  /** As a file with nothing in it but its colours. */
+  /** Encodes the image as a JPEG without metadata. */
   ByteBuffer jpeg() throws IOException {
     ImageWriter writer = ImageIO.getImageWritersByFormatName("jpeg").next();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -18,11 +18,12 @@ import java.util.Optional;
 import javax.imageio.ImageIO;
 
 /**
- * A process of its own that makes smaller pictures of those that people send. Whatever unpacks to
- * more than it has memory for ends this process and nothing else. {@link Previews} starts it, and
- * tells it by its input which file to read and where to write: a path, a width and a path, until 0.
- * It answers with a warning for the log, mostly empty, the width and height of what it read, 0
- * where that was nothing, then for each target whether it is written, and ends with its input.
+ * A separate process that generates thumbnails of uploaded images, so that an image that exhausts
+ * memory kills only this process. {@link Previews} starts it and writes requests to its standard
+ * input: the source path, then pairs of width and target path, terminated by a width of 0. The
+ * response is a warning for the log (usually empty), the width and height of the decoded image (0
+ * if decoding failed), and for each target whether it was written. The process exits at the end of
+ * its input.
  */
 final class PreviewProcess {
 
@@ -33,25 +34,25 @@ final class PreviewProcess {
   }
 
   /**
-   * @param arguments names of programs for what Java does not read
+   * @param arguments the names of external decoders for formats that Java cannot read
    */
   public static void main(String[] arguments) throws IOException {
     ImageIO.setUseCache(false);
     PreviewProcess process = new PreviewProcess(new OutsideDecoder(List.of(arguments)));
     DataInputStream in = new DataInputStream(System.in);
     DataOutputStream out = new DataOutputStream(System.out);
-    System.setOut(System.err); // whatever a library has to say
+    System.setOut(System.err); // keep library output out of the protocol stream
     warmUp();
     try {
       while (true) {
         process.answer(in, out);
       }
     } catch (EOFException e) {
-      // The server has gone, or wants no more for now.
+      // The server has exited or closed the input.
     }
   }
 
-  /** Loads what every photograph needs, while the first is still on its way. */
+  /** Loads the classes that every photo needs while the first one is still being uploaded. */
   private static void warmUp() throws IOException {
     ByteBuffer jpeg = Pixels.of(new BufferedImage(16, 16, BufferedImage.TYPE_3BYTE_BGR)).jpeg();
     byte[] bytes = new byte[jpeg.remaining()];
@@ -73,7 +74,7 @@ final class PreviewProcess {
     for (int width = in.readInt(); width > 0; width = in.readInt()) {
       int most = width;
       Path target = Path.of(in.readUTF());
-      // From the last one made: they are asked for from the widest to the narrowest.
+      // Scale from the previous result: targets are requested from widest to narrowest.
       read = read.map(pixels -> pixels.atMost(most));
       if (read.isPresent()) {
         write(read.get().jpeg(), target);
@@ -105,7 +106,7 @@ final class PreviewProcess {
     } catch (RefusedException e) {
       throw e;
     } catch (IOException | RuntimeException | StackOverflowError e) {
-      return Optional.empty(); // it cannot be read
+      return Optional.empty(); // the file is unreadable
     }
   }
 

@@ -18,18 +18,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running {@link PreviewProcess}, as its server sees it.
+ * The server's handle to a running {@link PreviewProcess}.
  *
- * @param folder for what it writes on its way; it goes with the process
+ * @param folder its temporary directory, which is deleted with the process
  */
 record PreviewWorker(Process process, Path folder) {
 
   private static final Logger LOG = LoggerFactory.getLogger(PreviewWorker.class);
 
-  /** What a process may know that reads anybody's files; others of this one's hold passwords. */
+  /**
+   * The environment variables passed to a process that parses untrusted files. Others may contain
+   * passwords.
+   */
   private static final Set<String> ENVIRONMENT = Set.of("PATH", "LANG", "LC_ALL", "LC_CTYPE");
 
-  /** With little memory: what needs more is no picture for a talk. */
+  /** Starts the process with a small heap. Images that need more get no thumbnail. */
   static PreviewWorker start(List<String> decoders) throws IOException {
     Path folder = Files.createTempDirectory("kodama-previews");
     List<String> command =
@@ -58,7 +61,7 @@ record PreviewWorker(Process process, Path folder) {
     }
   }
 
-  /** Where this class is from, and what this process was started with. */
+  /** Returns the location of this class, followed by the class path of this process. */
   private static String classPath() throws IOException {
     try {
       Path own =
@@ -96,12 +99,12 @@ record PreviewWorker(Process process, Path folder) {
     return all ? Optional.of(size) : Optional.empty();
   }
 
-  /** At once, with whatever it has started. */
+  /** Kills the process and its descendants immediately. */
   void end() {
     process.descendants().forEach(ProcessHandle::destroyForcibly);
     process.destroyForcibly();
     if (!Files.isDirectory(folder)) {
-      return; // it was ended before
+      return; // already killed
     }
     try (Stream<Path> written = Files.walk(folder)) {
       for (Path path : written.sorted(Comparator.reverseOrder()).toList()) {

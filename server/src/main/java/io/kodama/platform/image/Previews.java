@@ -14,24 +14,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Smaller pictures of those that people send, and of the first page of a PDF, made by a process
- * beside this one that may die of them. It runs while there is something to do, one picture after
- * the other; who would wait for long goes without. Any thread; blocks.
+ * Generates thumbnails of uploaded images and of the first page of PDFs in a child process, which a
+ * malicious file may crash. The process runs while there is work and handles one file at a time. A
+ * file that would wait too long gets no thumbnail. Thread-safe; blocks.
  */
 public final class Previews implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Previews.class);
 
-  /** In pixels: for a talk on a phone, and as wide as a window mostly is. */
+  /** In pixels: for a conversation on a phone, and for a typical window. */
   public static final List<Integer> WIDTHS = List.of(360, 1280);
 
   static final int WIDEST = 1280;
 
-  /** How long an image may take, and wait for its turn. Tests on busy machines raise it. */
+  /**
+   * The timeout for processing an image, and for waiting in the queue. Tests on busy machines raise
+   * it.
+   */
   private static final Duration PATIENCE =
       Duration.ofSeconds(Long.getLong("kodama.test.preview-seconds", 10));
 
-  /** How long the process waits for another one. */
+  /** How long the process stays alive without work. */
   private static final Duration IDLE = Duration.ofMinutes(1);
 
   private final List<String> decoders;
@@ -41,7 +44,7 @@ public final class Previews implements AutoCloseable {
   private volatile @Nullable PreviewWorker worker;
 
   /**
-   * @param decoders programs that make a JPEG of an HEIC or AVIF; the first that is there is used
+   * @param decoders programs that convert HEIC or AVIF to JPEG; the first one installed is used
    */
   public Previews(List<String> decoders) {
     this(decoders, PATIENCE);
@@ -53,9 +56,9 @@ public final class Previews implements AutoCloseable {
   }
 
   /**
-   * @param targets where each goes, by its width, the widest first; the files are there and empty
-   * @return how large the picture is, of which the widest was made; empty unless all were made, and
-   *     then nothing is known of the targets
+   * @param targets the output files by width, widest first; they must exist and be empty
+   * @return the size of the image from which the widest thumbnail was generated; empty unless all
+   *     were generated, in which case the content of the targets is undefined
    */
   public Optional<PictureSize> make(Path picture, SequencedMap<Integer, Path> targets) {
     try {
@@ -68,7 +71,7 @@ public final class Previews implements AutoCloseable {
     }
     try {
       PreviewWorker present = running();
-      // What takes too long ends with its process, and so does the reading below.
+      // On timeout the process is killed, which also ends the blocking read below.
       Thread guard = Thread.ofVirtual().start(() -> endAfter(patience, present));
       try {
         return present.ask(picture, targets);
@@ -85,8 +88,8 @@ public final class Previews implements AutoCloseable {
   }
 
   /**
-   * Has the process started, for a picture that is still on its way. Returns at once; does nothing
-   * while one is made.
+   * Starts the process in advance, for an image that is still being uploaded. Returns immediately,
+   * and does nothing while a thumbnail is being generated.
    */
   public void prepare() {
     if (turn.tryAcquire()) {
@@ -100,7 +103,7 @@ public final class Previews implements AutoCloseable {
     }
   }
 
-  /** Ends a turn. */
+  /** Releases the permit and schedules the idle shutdown. */
   private void used() {
     long use = uses.incrementAndGet();
     turn.release();
@@ -123,7 +126,7 @@ public final class Previews implements AutoCloseable {
       Thread.sleep(patience);
       worker.end();
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // it was in time
+      Thread.currentThread().interrupt(); // the request finished in time
     }
   }
 

@@ -9,17 +9,19 @@ import java.awt.image.WritableRaster;
 import java.util.stream.IntStream;
 
 /**
- * Fewer pixels of a photograph, each the mean of those it stands for, in the colours that the
- * camera has. To work out other colours first takes seconds for twelve million pixels.
+ * Downscales a photo by averaging source pixels, in the camera's colour space. Converting the
+ * colour space first takes seconds for 12 megapixels.
  */
 final class Reduction {
 
   private Reduction() {}
 
   /**
-   * @param width of what is wanted, at most the picture's; what is not opaque or has no whole bytes
-   *     stays as it is
-   * @param height the same
+   * Returns the downscaled image. Images that are not opaque with whole-byte samples are returned
+   * unchanged.
+   *
+   * @param width the target width, at most that of the image
+   * @param height the target height, at most that of the image
    */
   static BufferedImage of(BufferedImage image, int width, int height) {
     Raster all = image.getRaster();
@@ -66,12 +68,15 @@ final class Reduction {
     }
   }
 
-  /** Where each of the new pixels begins, and the last one ends. */
+  /**
+   * Returns the source coordinate at which each target pixel starts, followed by the end of the
+   * last.
+   */
   private static int[] edges(int all, int fewer) {
     return IntStream.rangeClosed(0, fewer).map(x -> (int) ((long) x * all / fewer)).toArray();
   }
 
-  /** One colour of a line. */
+  /** Adds one channel of a source row to the sums. */
   private static void add(byte[] from, int start, int pixel, int[] edges, int[] sums, int part) {
     int at = start;
     for (int x = 0; x < edges.length - 1; x++) {

@@ -21,54 +21,54 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes small squares of pictures: the middle of a PNG, JPEG, WebP or GIF (its first frame), as a
- * JPEG with nothing in it but its colours. Any thread; blocks.
+ * Creates avatars: the centre square of a PNG, JPEG, WebP or GIF (its first frame), as a JPEG
+ * without metadata. Thread-safe; blocks.
  *
- * <p>One picture is worked on at a time, so that it is known how much memory that takes: about four
- * bytes for each of {@link #MAX_PIXELS}.
+ * <p>Images are processed one at a time to bound memory use, which is about four bytes times {@link
+ * #MAX_PIXELS}.
  */
 public final class SquarePictures {
 
   private static final Logger LOG = LoggerFactory.getLogger(SquarePictures.class);
 
-  /** Pixels on a side of the small ones, for lists. */
+  /** The side of a small avatar in pixels, for lists. */
   public static final int SMALL = 96;
 
-  /** Pixels on a side of the large ones, for somebody's profile. */
+  /** The side of a large avatar in pixels, for a user's profile. */
   public static final int LARGE = 384;
 
-  /** What phones take pictures with today. */
+  /** Sufficient for current phone cameras. */
   public static final int MAX_PIXELS = 25_000_000;
 
-  /** Of a picture's pixels enough are read that each of the large square is a mean of nine. */
+  /** The side at which the source is read, so that each pixel of the large avatar averages nine. */
   private static final int READ = 3 * LARGE;
 
   private final Semaphore turn = new Semaphore(1, true);
   private final Duration patience;
 
   /**
-   * @param patience how long a picture may take, and wait for its turn
+   * @param patience the timeout for processing an image, and for waiting in the queue
    */
   public SquarePictures(Duration patience) {
     this.patience = patience;
   }
 
-  /** What came of a picture. */
+  /** The result of processing an image. */
   public sealed interface Outcome {
 
     record Made(ByteBuffer small, ByteBuffer large) implements Outcome {}
 
-    /** It is none, of another kind, or broken. */
+    /** The data is not an image, has an unsupported format, or is corrupt. */
     record NoPicture() implements Outcome {}
 
-    /** It has more than {@link #MAX_PIXELS}. */
+    /** The image has more than {@link #MAX_PIXELS}. */
     record TooLarge() implements Outcome {}
 
-    /** Others were before it, or it took too long. */
+    /** Waiting or processing timed out. */
     record Busy() implements Outcome {}
   }
 
-  /** Never throws because of what the bytes are. */
+  /** Never throws because of the content. */
   public Outcome make(byte[] bytes) throws InterruptedException {
     Optional<Format> format = Format.of(bytes);
     if (format.isEmpty()) {
@@ -77,7 +77,7 @@ public final class SquarePictures {
     if (!turn.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS)) {
       return new Outcome.Busy();
     }
-    // The turn ends with the work, also when nobody waits for it any more.
+    // The permit is held until the work ends, even if the caller has timed out.
     CompletableFuture<Outcome> made = new CompletableFuture<>();
     Thread.ofPlatform()
         .name("picture")

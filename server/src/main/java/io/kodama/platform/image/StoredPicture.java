@@ -11,23 +11,27 @@ import javax.imageio.ImageReader;
 import javax.imageio.ImageTypeSpecifier;
 import javax.imageio.stream.FileImageInputStream;
 
-/** A picture of a {@link Format}, as large as smaller ones need it. */
+/** Decodes an image file of a supported {@link Format} at the resolution needed for thumbnails. */
 final class StoredPicture {
 
-  /** More than any camera has; a file of some kilobytes can claim a thousand times that. */
+  /**
+   * More than any camera produces. A file of a few kilobytes can declare a thousand times as many.
+   */
   private static final long MAX_PIXELS = 200_000_000;
 
   private StoredPicture() {}
 
-  /** Turned as the camera was held; empty where it has too many pixels. */
+  /**
+   * Decodes the image and applies its Exif orientation. Returns empty if it has too many pixels.
+   */
   static Optional<Pixels> read(Path file, Format format) throws IOException {
     return read(file, format, Orientation.of(new FileImageInputStream(file.toFile()), format));
   }
 
   /**
-   * The same where it is known how it is to be turned.
+   * Decodes the image and applies the given orientation.
    *
-   * @param orientation 1 to 8, as Exif counts them
+   * @param orientation the Exif orientation, 1 to 8
    */
   static Optional<Pixels> read(Path file, Format format, int orientation) throws IOException {
     ImageReader reader = ImageIO.getImageReadersByFormatName(format.reader()).next();
@@ -38,7 +42,7 @@ final class StoredPicture {
       if ((long) width * height > MAX_PIXELS) {
         return Optional.empty();
       }
-      // Enough for each pixel of the widest to be a mean of four.
+      // Subsample so that each pixel of the widest thumbnail still averages four.
       int step = Math.max(1, Math.min(width, height) / (2 * Previews.WIDEST));
       ImageReadParam wanted = reader.getDefaultReadParam();
       wanted.setSourceSubsampling(step, step, 0, 0);
@@ -65,7 +69,10 @@ final class StoredPicture {
     return Math.max(1, Math.round((float) side * Previews.WIDEST / shown));
   }
 
-  /** Those of the camera, where it has some: the reader would work out others for every pixel. */
+  /**
+   * Returns the image type for the camera's colour space, if there is one. Otherwise the reader
+   * would convert every pixel.
+   */
   private static Optional<ImageTypeSpecifier> ownColours(ImageReader reader) throws IOException {
     for (var types = reader.getImageTypes(0); types.hasNext(); ) {
       ImageTypeSpecifier type = types.next();

@@ -1,4 +1,4 @@
-/** What people send as a picture, made into small ones that are safe to show. */
+/** Converts uploaded images into thumbnails, avatars and custom emoji that are safe to display. */
 @NullMarked
 package io.kodama.platform.image;
 

@@ -1,25 +1,25 @@
 package io.kodama.platform.mail;
 
-/** Takes letters to a mail server. Thread-safe; blocks, within a bound of seconds. */
+/** Sends email to a mail server. Thread-safe. Calls block, with a timeout of seconds. */
 public interface Carrier {
 
   Outcome carry(Letter letter);
 
-  /** What became of a letter. */
+  /** The outcome of a delivery attempt. */
   sealed interface Outcome {
 
-    /** The mail server has it now. */
+    /** The mail server accepted the email. */
     record Taken() implements Outcome {}
 
     /**
-     * It never will.
+     * The mail server rejected the email permanently.
      *
-     * @param reason as the mail server said it, in one line
+     * @param reason the server's response, as one line
      */
     record Refused(String reason) implements Outcome {}
 
     /**
-     * It is away, busy, or does not know us.
+     * The mail server is unreachable or busy, or authentication failed.
      *
      * @param reason for the log
      */

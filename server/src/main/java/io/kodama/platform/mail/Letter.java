@@ -1,14 +1,14 @@
 package io.kodama.platform.mail;
 
 /**
- * An e-mail of plain text.
+ * A plain-text email.
  *
- * @param to an address
- * @param from the name that stands before the server's own address
+ * @param to the recipient's address
+ * @param from the display name shown with the server's sender address
  */
 public record Letter(String to, String from, String subject, String text) {
 
-  /** Without what it says: there are links in it that let people in. */
+  /** Omits the content, which contains links that grant access. */
   @Override
   public String toString() {
     return "Letter[" + to + "]";

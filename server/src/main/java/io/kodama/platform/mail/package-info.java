@@ -1,7 +1,7 @@
 /**
- * Port: e-mail. A {@link io.kodama.mail.Carrier} takes one {@link io.kodama.mail.Letter} after the
- * other to a mail server, and says what became of it; calls block and belong on virtual threads.
- * Adapter: {@code .smtp}.
+ * Email delivery. A {@link io.kodama.mail.Carrier} sends one {@link io.kodama.mail.Letter} at a
+ * time to a mail server and returns the outcome. Calls block and should run on virtual threads. The
+ * adapter is in {@code .smtp}.
  */
 @NullMarked
 package io.kodama.platform.mail;

@@ -11,22 +11,22 @@ import org.apache.tika.metadata.TikaCoreProperties;
 import org.apache.tika.mime.MimeTypes;
 import org.jspecify.annotations.Nullable;
 
-/** Kinds of files, known by their first bytes. Any thread. */
+/** Detects media types from a file's first bytes. Thread-safe. */
 public final class ContentType {
 
-  /** How many bytes of a file's beginning tell what it is. */
+  /** The number of leading bytes used for detection. */
   public static final int BEGINNING = 64 * 1024;
 
-  /** What nobody knows. */
+  /** The type of unrecognized content. */
   public static final String UNKNOWN = "application/octet-stream";
 
-  /** They hold sound or film of several kinds, which their name tells apart. */
+  /** Containers for several audio and video formats, which only the file name distinguishes. */
   private static final Set<String> CONTAINERS =
       Set.of("application/x-matroska", "application/ogg", "application/mp4", "video/quicktime");
 
   private static final Set<String> DOCUMENTS = Set.of("application/pdf", "text/plain");
 
-  /** Browsers play some kinds only under their usual names. */
+  /** Browsers play some formats only under their common type names. */
   private static final Map<String, String> USUAL =
       Map.of(
           "audio/vorbis", "audio/ogg",
@@ -36,16 +36,16 @@ public final class ContentType {
           "audio/vnd.wave", "audio/wav",
           "audio/x-aac", "audio/aac");
 
-  /** A picture that is a program. */
+  /** An image format that can contain scripts. */
   private static final String SVG = "image/svg+xml";
 
   private ContentType() {}
 
   /**
-   * What a file is. Its name tells kinds apart that begin alike, such as documents of an office,
-   * but makes nothing of it that a browser would open.
+   * Detects the media type of a file. The name distinguishes formats with the same signature, such
+   * as office documents, but never turns a file into a type that a browser displays inline.
    *
-   * @param beginning as many bytes as there are, up to {@link #BEGINNING}
+   * @param beginning the first bytes of the file, up to {@link #BEGINNING}
    */
   public static String of(byte[] beginning, String name) {
     String known = detect(beginning, null);
@@ -75,7 +75,9 @@ public final class ContentType {
     }
   }
 
-  /** Whether a browser may show it in place: nothing that runs. */
+  /**
+   * Returns true if a browser may display the type inline. Types that can run code are excluded.
+   */
   public static boolean opens(String type) {
     return isPicture(type) || isSound(type) || isFilm(type) || DOCUMENTS.contains(type);
   }

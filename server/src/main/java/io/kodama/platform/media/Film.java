@@ -8,9 +8,9 @@ import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Path;
 
 /**
- * How a film or sound is played, as far as it says so; 0 for what is not known.
+ * The dimensions and duration of a video or audio file. Unknown values are 0.
  *
- * @param width in pixels, turned as the camera was held
+ * @param width in pixels, after applying the camera's rotation
  */
 public record Film(int width, int height, long durationMs) {
 
@@ -30,14 +30,14 @@ public record Film(int width, int height, long durationMs) {
     }
   }
 
-  /** Collects it from the parts that have it, whose numbers are wider from version 1 on. */
+  /** Collects the values from MP4 boxes, whose fields are wider from version 1 on. */
   static final class Builder {
 
     private int width;
     private int height;
     private long durationMs;
 
-    /** {@code mvhd}. */
+    /** Reads the duration from {@code mvhd}. */
     void length(ByteBuffer atom) {
       boolean wide = atom.limit() > 8 && atom.get(8) == 1;
       if (atom.limit() < (wide ? 40 : 28)) {
@@ -51,7 +51,10 @@ public record Film(int width, int height, long durationMs) {
       }
     }
 
-    /** {@code tkhd}: its last 44 bytes are a matrix of nine numbers, a width and a height. */
+    /**
+     * Reads {@code tkhd}, whose last 44 bytes are a matrix of nine numbers, the width and the
+     * height.
+     */
     void track(ByteBuffer atom) {
       int matrix = atom.limit() - 44;
       if (matrix < 8) {

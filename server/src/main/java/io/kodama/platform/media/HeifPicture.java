@@ -15,13 +15,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HEIC or AVIF, as phones take photographs (ISO 23008-12): items, of which one is the picture
- * and others what was noted about it, and properties that tell how they are shown. Nothing is
- * unpacked.
+ * Parses an HEIC or AVIF file (ISO 23008-12), the photo format of phones. The file consists of
+ * items, one for the image and others for metadata, and of properties that describe how they are
+ * displayed. No image data is decoded.
  */
 public final class HeifPicture {
 
-  // names of boxes
+  // box types
   private static final int BRANDS = name("ftyp");
   private static final int META = name("meta");
   private static final int PRIMARY_ITEM = name("pitm");
@@ -39,7 +39,7 @@ public final class HeifPicture {
   private static final int EXIF = name("Exif");
   private static final int MAX_SIDE = 100_000;
 
-  /** A photograph of a phone has some hundred, in some kilobytes. */
+  /** A phone photo has a few hundred boxes, totalling a few kilobytes. */
   private static final int MAX_BOXES = 10_000;
 
   private static final int MAX_META_BYTES = 1 << 20;
@@ -53,13 +53,16 @@ public final class HeifPicture {
   }
 
   /**
-   * How large it is shown, in pixels: cut and turned as the camera says.
+   * The display size in pixels, after cropping and rotation.
    *
    * @param width at least 1, like the height
    */
   public record Size(int width, int height) {}
 
-  /** Empty for other files, and where it does not say. Never throws because of the bytes. */
+  /**
+   * Returns the display size, or empty for other formats and files that do not state it. Never
+   * throws because of the content.
+   */
   public static Optional<Size> size(Path path) throws IOException {
     try (Arena arena = Arena.ofConfined();
         FileChannel channel = FileChannel.open(path)) {
@@ -74,12 +77,12 @@ public final class HeifPicture {
       Optional<HeifPicture> picture = of(file);
       return picture.isEmpty() ? Optional.empty() : picture.get().size();
     } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
-      return Optional.empty(); // it ends too early
+      return Optional.empty(); // the file is truncated
     }
   }
 
   /**
-   * @return whether there was a place in what the camera noted; false too for other files
+   * @return true if a GPS location was removed from the Exif data; false also for other formats
    */
   static boolean removePlaces(ByteBuffer file, ScrubBudget budget) {
     try {
@@ -90,7 +93,7 @@ public final class HeifPicture {
       }
       return found;
     } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
-      return false; // it ends too early, and is shown nowhere
+      return false; // the file is truncated and cannot be displayed
     }
   }
 
@@ -109,7 +112,7 @@ public final class HeifPicture {
         | letters.charAt(3);
   }
 
-  /** What is in each box, by its name; of several the first. */
+  /** Returns the content of the first box of each type. */
   private static Map<Integer, ByteBuffer> boxes(ByteBuffer bytes) {
     Map<Integer, ByteBuffer> found = new HashMap<>();
     for (Box box : all(bytes)) {
@@ -145,7 +148,7 @@ public final class HeifPicture {
     return bytes.slice(start, bytes.limit() - start);
   }
 
-  /** A number of so many bytes, which is how boxes hold them by their version. */
+  /** Reads an unsigned number of the given size, which depends on the box version. */
   private static long number(ByteBuffer bytes, int size) {
     long number = 0;
     for (int i = 0; i < size; i++) {
@@ -184,7 +187,7 @@ public final class HeifPicture {
         isOnItsSide ? new Size((int) height, (int) width) : new Size((int) width, (int) height));
   }
 
-  /** Those of one item, in the order in which they are to be taken. */
+  /** Returns the properties of an item, in the order in which they apply. */
   private static List<Box> properties(Map<Integer, ByteBuffer> boxes, long item) {
     ByteBuffer owners = boxes.get(OWN_PROPERTIES);
     ByteBuffer container = boxes.get(ALL_PROPERTIES);
@@ -208,7 +211,7 @@ public final class HeifPicture {
     return own;
   }
 
-  /** The pieces of each item that is Exif. */
+  /** Returns the extents of each Exif item. */
   private List<List<ByteBuffer>> exif() {
     Map<Integer, ByteBuffer> boxes = boxes(meta);
     ByteBuffer items = boxes.get(ITEMS);
@@ -232,7 +235,7 @@ public final class HeifPicture {
     return found;
   }
 
-  /** Where the bytes of each item are: in the file, or in a box of the description itself. */
+  /** Returns the extents of each item, which are in the file or in the {@code idat} box. */
   private Map<Long, List<ByteBuffer>> pieces(ByteBuffer places, @Nullable ByteBuffer data) {
     int version = places.get(0);
     ByteBuffer entries = from(places, 4);
@@ -243,12 +246,12 @@ public final class HeifPicture {
     int indexBytes = version == 0 ? 0 : sizes & 0xF;
     Map<Long, List<ByteBuffer>> found = new HashMap<>();
     if (lengthBytes == 0) {
-      return found; // they would have no end
+      return found; // the extents have no length
     }
     for (long left = number(entries, version < 2 ? 2 : 4); left > 0; left--) {
       long item = number(entries, version < 2 ? 2 : 4);
       boolean isInside = version > 0 && (number(entries, 2) & 0xF) == 1;
-      number(entries, 2); // which file: this one
+      number(entries, 2); // data reference index, assumed to be this file
       long base = number(entries, baseBytes);
       ByteBuffer source = isInside ? data : file;
       List<ByteBuffer> pieces = new ArrayList<>();
@@ -265,7 +268,7 @@ public final class HeifPicture {
     return found;
   }
 
-  /** Exif is a TIFF, which begins so many bytes after a number of four bytes. */
+  /** An Exif item is a four-byte offset, followed by TIFF data at that offset. */
   private static boolean removePlace(ByteBuffer exif, ScrubBudget budget) {
     long start = exif.limit() < 8 ? Long.MAX_VALUE : 4 + (exif.getInt(0) & 0xFFFFFFFFL);
     return start <= exif.limit() && TiffPlaces.remove(exif, (int) start, budget);

@@ -13,12 +13,12 @@ import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32;
 
 /**
- * Takes out of pictures and films where they were taken. Their other bytes, and their length, stay:
- * nothing is packed anew, and nothing lost.
+ * Removes GPS locations from images and videos in place. All other bytes and the file length are
+ * unchanged; nothing is re-encoded.
  *
- * <p>A picture's place stands in Exif (a TIFF inside of it) and in XMP (a text). A file can hold
- * several: the picture, its smaller self, one more behind its end. They are all found by their
- * marks, wherever they are.
+ * <p>An image stores its location in Exif (an embedded TIFF) and in XMP (text). A file can contain
+ * several of each: for the image, its thumbnail, and another image appended at the end. All are
+ * found by their signatures, wherever they occur.
  */
 public final class Places {
 
@@ -28,7 +28,7 @@ public final class Places {
   private static final byte[] PNG = "\u0089PNG\r\n\u001a\n".getBytes(StandardCharsets.ISO_8859_1);
   private static final byte[] RIFF = "RIFF".getBytes(StandardCharsets.ISO_8859_1);
 
-  // names of chunks of a PNG: eXIf, tEXt, zTXt, iTXt
+  // PNG chunk types: eXIf, tEXt, zTXt, iTXt
   private static final int EXIF_CHUNK = 0x65584966;
   private static final int TEXT = 0x74455874;
   private static final int PACKED_TEXT = 0x7A545874;
@@ -40,8 +40,8 @@ public final class Places {
   private Places() {}
 
   /**
-   * @param type as {@link ContentType} found it
-   * @return whether there was anything to take out
+   * @param type the media type detected by {@link ContentType}
+   * @return true if anything was removed
    */
   public static boolean remove(Path file, String type) throws IOException {
     boolean isPicture = ContentType.isPicture(type);
@@ -108,7 +108,7 @@ public final class Places {
     return found;
   }
 
-  /** WebP has a chunk for Exif, mostly without its mark. */
+  /** WebP stores Exif in a chunk, usually without the Exif signature. */
   private static boolean inChunks(ByteBuffer bytes, ScrubBudget budget) {
     if (!startsWith(bytes, 0, RIFF)) {
       return false;
@@ -126,7 +126,8 @@ public final class Places {
   }
 
   /**
-   * Each chunk of a PNG has a sum over its bytes; one that can hide a place in a text is emptied.
+   * Strips a PNG and updates the checksum of each changed chunk. Text chunks that may contain a
+   * location are blanked.
    */
   private static boolean ofPng(ByteBuffer bytes, ScrubBudget budget) {
     boolean found = false;
@@ -162,7 +163,7 @@ public final class Places {
     return name.startsWith("XML:com.adobe.xmp\0") || name.startsWith("Raw profile type ");
   }
 
-  /** What is left is a {@code tEXt} of blanks named x. */
+  /** Turns the chunk into a {@code tEXt} chunk with the keyword "x" and only spaces as text. */
   private static boolean empty(ByteBuffer bytes, int from, int size) {
     bytes.putInt(from - 4, TEXT);
     for (int i = 0; i < size; i++) {

@@ -4,9 +4,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * The place in a TIFF, which Exif is: a directory of its own, to which an entry of the first ones
- * leads. The entry is taken out, and the directory filled with zeros. Whatever the bytes are, it
- * ends, and writes only within them.
+ * Removes the GPS location from TIFF data, including Exif. The location is a separate directory
+ * (IFD) that an entry in one of the first directories points to. That entry is removed and the GPS
+ * directory is zeroed. For any input, it terminates and writes only within the buffer.
  */
 final class TiffPlaces {
 
@@ -15,7 +15,7 @@ final class TiffPlaces {
   private static final int MAX_DIRECTORIES = 16;
   private static final int MAX_ENTRIES = 1_000;
 
-  /** The bytes of a value of each type, from type 1 on. */
+  /** The size in bytes of each value type, starting at type 1. */
   private static final int[] VALUE_BYTES = {1, 1, 2, 4, 8, 1, 1, 2, 4, 8, 4, 8};
 
   private final ByteBuffer tiff;
@@ -27,8 +27,8 @@ final class TiffPlaces {
   }
 
   /**
-   * @param from where the TIFF begins, if there is one
-   * @return whether there was a place
+   * @param from the offset at which TIFF data may start
+   * @return true if a location was removed
    */
   static boolean remove(ByteBuffer bytes, int from, ScrubBudget budget) {
     if (from + 8 > bytes.limit()) {
@@ -69,7 +69,7 @@ final class TiffPlaces {
     return found;
   }
 
-  /** What stands behind the entry moves up. */
+  /** Removes a directory entry by shifting the following entries up. */
   private void takeOut(int directory, int entry, int entries) {
     int from = directory + 2 + entry * ENTRY_BYTES;
     int end = directory + 2 + entries * ENTRY_BYTES + 4;

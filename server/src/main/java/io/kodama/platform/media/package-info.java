@@ -1,6 +1,6 @@
 /**
- * What the bytes of a file are, whoever sent them and whatever they were said to be, and what they
- * tell that nobody meant to: where a picture was taken.
+ * Inspects untrusted files: detects the media type from the content, regardless of the declared
+ * type, and removes GPS locations.
  */
 @NullMarked
 package io.kodama.platform.media;

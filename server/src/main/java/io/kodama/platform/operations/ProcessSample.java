@@ -7,12 +7,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process at one moment, and what it did within the interval before.
+ * The state of one process at one moment, and its activity during the preceding interval.
  *
- * @param slot the end of the interval, a whole multiple of {@link Samples#INTERVAL}, by the clock
- *     of the process: samples of one slot belong together
- * @param seenAt when it was made
- * @param upkeep null from a process of an earlier version
+ * @param slot the end of the interval by the process's clock, a multiple of {@link
+ *     Samples#INTERVAL}; samples of the same slot are aggregated
+ * @param seenAt when the sample was taken
+ * @param upkeep null if the process runs an earlier version
  */
 public record ProcessSample(
     Identity identity,
@@ -24,7 +24,7 @@ public record ProcessSample(
     @Nullable Upkeep upkeep) {
 
   /**
-   * Who it is.
+   * Identifies a process.
    *
    * @param roles in lower case
    */
@@ -37,10 +37,10 @@ public record ProcessSample(
   }
 
   /**
-   * How it is.
+   * The health of a process.
    *
-   * @param failing the names of what does not answer; ready when none
-   * @param cpu 0 to 1, of the whole machine
+   * @param failing the names of the failing readiness checks; empty if ready
+   * @param cpu 0 to 1, as a share of the whole machine
    */
   public record Condition(List<String> failing, double cpu, long heapUsedBytes, long heapMaxBytes) {
 

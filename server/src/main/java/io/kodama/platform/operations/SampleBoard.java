@@ -3,12 +3,12 @@ package io.kodama.platform.operations;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** Where every process puts its newest sample, and finds those of the others. Any thread. */
+/** Shares the newest sample of each process with the other processes. Thread-safe. */
 public interface SampleBoard {
 
-  /** Replaces this process's sample; forgotten half a minute later unless replaced again. */
+  /** Replaces this process's sample. It expires after 30 seconds unless replaced again. */
   CompletionStage<Void> post(ProcessSample sample);
 
-  /** The newest sample of each process that lives, by process id. */
+  /** Returns the newest sample of each live process, ordered by process id. */
   CompletionStage<List<ProcessSample>> all();
 }

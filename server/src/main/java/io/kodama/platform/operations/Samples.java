@@ -19,9 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Samples this process every two seconds, and keeps what all processes together did over the last
- * quarter of an hour. Slots follow the wall clock, so that processes agree on them; a slot is added
- * up one interval after its end, when all have posted. One thread; reading is for any.
+ * Samples this process every two seconds and keeps the aggregate of all processes for the last 15
+ * minutes. Slots follow the wall clock so that processes agree on them. A slot is aggregated one
+ * interval after its end, when all processes have published. Sampling uses one thread; reads are
+ * thread-safe.
  */
 public final class Samples implements AutoCloseable {
 
@@ -48,8 +49,8 @@ public final class Samples implements AutoCloseable {
   private volatile List<ProcessSample> processes = List.of();
 
   /**
-   * @param failing the names of what does not answer at the moment
-   * @param upkeep is asked every two seconds and must not block
+   * @param failing supplies the names of the currently failing readiness checks
+   * @param upkeep called every two seconds; must not block
    */
   public Samples(
       ProcessSample.Identity identity,
@@ -72,12 +73,12 @@ public final class Samples implements AutoCloseable {
     timer.scheduleAtFixedRate(this::runOnce, first, interval, TimeUnit.MILLISECONDS);
   }
 
-  /** The newest sample of each process. */
+  /** Returns the newest sample of each process. */
   public List<ProcessSample> processes() {
     return processes;
   }
 
-  /** What is kept of the time after, oldest first. */
+  /** Returns the samples after the given time, oldest first. */
   public List<SystemSample> after(Instant time) {
     synchronized (kept) {
       return kept.stream().filter(sample -> sample.slot().isAfter(time)).toList();

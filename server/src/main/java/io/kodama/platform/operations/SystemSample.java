@@ -5,7 +5,7 @@ import io.kodama.platform.telemetry.Reading;
 import java.time.Instant;
 import java.util.List;
 
-/** All processes together, within one interval. */
+/** The aggregate of all processes for one interval. */
 public record SystemSample(Instant slot, Levels levels, Reading counted) {
 
   static SystemSample of(Instant slot, List<ProcessSample> samples) {

@@ -4,14 +4,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What fails one day unless somebody looks after it. Null where a process has no such thing, or
- * does not know of it.
+ * The resources that need periodic maintenance. A value is null if it does not apply to the process
+ * or is unknown.
  *
- * @param disk that the process keeps its data on
- * @param certificateEndsAt last moment of the certificate that the port shows
+ * @param disk the disk that holds the process's data
+ * @param certificateEndsAt when the TLS certificate expires
  * @param certificateOverdueAt when renewal of that certificate becomes overdue
- * @param backupAt when the newest backup was made
- * @param oldestBackupAt when the oldest one was made that is still there
+ * @param backupAt when the newest backup was created
+ * @param oldestBackupAt when the oldest remaining backup was created
  */
 public record Upkeep(
     @Nullable Disk disk,
@@ -20,9 +20,9 @@ public record Upkeep(
     @Nullable Instant backupAt,
     @Nullable Instant oldestBackupAt) {
 
-  /** Nothing is known. */
+  /** All values are unknown. */
   public static final Upkeep NONE = new Upkeep(null, null, null, null, null);
 
-  /** How much room there is, in bytes. */
+  /** Disk space in bytes. */
   public record Disk(long free, long total) {}
 }

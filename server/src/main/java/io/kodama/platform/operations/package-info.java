@@ -1,7 +1,8 @@
 /**
- * What an operator sees at a glance: every process and what the system did over the last quarter of
- * an hour ({@link io.kodama.operations.Samples}), from the metrics that each keeps anyway. The port
- * is {@link io.kodama.operations.SampleBoard}; adapters: {@code .memory}, {@code .redis}.
+ * The operations overview: the state of every process and the system's activity over the last 15
+ * minutes ({@link io.kodama.operations.Samples}), derived from each process's metrics. Processes
+ * share samples through {@link io.kodama.operations.SampleBoard}. Adapters: {@code .memory}, {@code
+ * .redis}.
  */
 @NullMarked
 package io.kodama.platform.operations;

@@ -20,15 +20,15 @@ public final class FairShare<K> {
   private int used;
 
   /**
-   * @param total permits for all keys together
-   * @param perKey the most permits that one key holds
+   * @param total the number of permits for all keys together
+   * @param perKey the maximum number of permits per key
    */
   public FairShare(int total, int perKey) {
     this.total = total;
     this.perKey = perKey;
   }
 
-  /** Takes a permit, or returns false when the key has had its share. */
+  /** Acquires a permit, or returns false if the key has used its share. */
   public synchronized boolean tryAcquire(K key) {
     if (!admits(key)) {
       return false;
@@ -38,7 +38,7 @@ public final class FairShare<K> {
     return true;
   }
 
-  /** Returns a permit that the key holds. */
+  /** Releases a permit that the key holds. */
   public synchronized void release(K key) {
     held.computeIfPresent(key, (_, count) -> count == 1 ? null : count - 1);
     used--;
@@ -49,12 +49,12 @@ public final class FairShare<K> {
     return held.keySet().stream().filter(key -> !admits(key)).collect(Collectors.toSet());
   }
 
-  /** Whether no key would get a permit. */
+  /** Returns true if no key would get a permit. */
   public synchronized boolean isFull() {
     return used >= total;
   }
 
-  /** Whether no permit is in use. */
+  /** Returns true if no permit is in use. */
   public synchronized boolean isIdle() {
     return used == 0;
   }

@@ -26,8 +26,9 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls a service that is not trusted with our time or memory: some seconds for all of an exchange,
- * 64 KiB of an answer, no redirects, which could lead anywhere. Thread-safe; blocks.
+ * An HTTP client for untrusted services. It limits the whole exchange to a few seconds and the
+ * response to 64 KiB, and does not follow redirects, which could lead anywhere. Thread-safe;
+ * blocks.
  */
 public final class HttpService implements AutoCloseable {
 
@@ -35,17 +36,20 @@ public final class HttpService implements AutoCloseable {
   private static final int MAX_ANSWER = 64 * 1024;
   private static final int SHOWN = 300;
 
-  /** Browsers name their hosts: of more than these, those used last are known. */
+  /** Browsers choose the hosts, so only this many are tracked, by most recent use. */
   private static final int REMEMBERED = 1_000;
 
-  /** What Java's client says when a connection bears no more requests at once; it sent nothing. */
+  /**
+   * The JDK client's error message when a connection has reached its stream limit. Nothing was
+   * sent.
+   */
   private static final String CROWDED = "too many concurrent streams";
 
   private final HttpClient client;
   private final Duration timeout;
   private final Waiter waiter;
 
-  @SuppressWarnings("serial") // never written
+  @SuppressWarnings("serial") // never serialized
   private final Map<String, Streams> hosts =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
@@ -61,21 +65,21 @@ public final class HttpService implements AutoCloseable {
         throws ExecutionException, InterruptedException, TimeoutException;
   }
 
-  /** Trusts what this Java trusts, and waits ten seconds. */
+  /** Uses the JVM's trust store and a timeout of ten seconds. */
   public HttpService() {
     this(TIMEOUT);
   }
 
   /**
-   * @param timeout for all of an exchange
+   * @param timeout covers the whole exchange
    */
   public HttpService(Duration timeout) {
     this(null, timeout, Future::get);
   }
 
   /**
-   * @param tls null for what this Java trusts
-   * @param timeout for all of an exchange
+   * @param tls null for the JVM's default trust store
+   * @param timeout covers the whole exchange
    */
   public HttpService(@Nullable SSLContext tls, Duration timeout, Waiter waiter) {
     this.waiter = waiter;
@@ -94,10 +98,10 @@ public final class HttpService implements AutoCloseable {
   }
 
   /**
-   * Asks once; and once more on another connection when one ended before the answer began: services
-   * close those that were idle, and their servers go away for repair.
+   * Sends a request. It is retried once, on a new connection, if the connection closes before the
+   * response begins, because services close idle connections and restart their servers.
    *
-   * @throws IOException when there is no answer, or one that is too long
+   * @throws IOException if there is no response or it is too large
    */
   public HttpResponse<String> call(HttpRequest request) throws IOException, InterruptedException {
     // Without TLS, Java offers HTTP/2 with "Upgrade: h2c". Some servers then drop the body.
@@ -111,7 +115,10 @@ public final class HttpService implements AutoCloseable {
     return System.nanoTime() + timeout.toNanos();
   }
 
-  /** Like {@link #call}, over HTTP/1.1. The call has its own connection and waits for no other. */
+  /**
+   * Like {@link #call}, but over HTTP/1.1. The call has a dedicated connection and does not wait
+   * for other calls.
+   */
   HttpResponse<String> callHttp1(HttpRequest request, long deadline)
       throws IOException, InterruptedException {
     HttpRequest plain =
@@ -159,7 +166,7 @@ public final class HttpService implements AutoCloseable {
   }
 
   /**
-   * @param begun becomes true when there is an answer, however it ends
+   * @param begun set to true when the response begins, even if it then fails
    */
   private HttpResponse<String> exchange(HttpRequest request, AtomicBoolean begun, long deadline)
       throws IOException, InterruptedException, TimeoutException {
@@ -181,7 +188,7 @@ public final class HttpService implements AutoCloseable {
     }
   }
 
-  /** What an answer means unless a service has its own words for it. */
+  /** Returns the default interpretation of a response, for services without specific rules. */
   public static PushOutcome outcome(HttpResponse<String> answer, Instant now) {
     int status = answer.statusCode();
     if (status / 100 == 2) {
@@ -198,12 +205,12 @@ public final class HttpService implements AutoCloseable {
     };
   }
 
-  /** The call came to nothing. */
+  /** Returns the outcome of a call that got no response. */
   public static PushOutcome outcome(IOException failure) {
     return new PushOutcome.Later(failure.toString(), null);
   }
 
-  /** For a log: the status, and the beginning of what was said. */
+  /** Returns the status and the start of the body, for logging. */
   public static String why(HttpResponse<String> answer) {
     String said = answer.body().strip().replaceAll("[\\s\\p{Cntrl}]+", " ");
     return answer.statusCode() + " " + said.substring(0, Math.min(SHOWN, said.length()));

@@ -4,17 +4,17 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** What a service said to a notification. */
+/** A push service's response to a notification. */
 public sealed interface PushOutcome {
 
-  /** The service has it, and shows it when it reaches the device. */
+  /** The service accepted the notification and shows it when it reaches the device. */
   record Accepted() implements PushOutcome {}
 
   /**
-   * The device is not there any more, and never will be under this address unless it asks again.
+   * The device's address is permanently invalid, unless the device registers again.
    *
-   * @param since when the service knew; what asked to be notified later is there. Null when it did
-   *     not say, for now
+   * @param since when the service detected this; a later registration is still valid. Null if not
+   *     reported, which means now.
    */
   record Gone(String why, @Nullable Instant since) implements PushOutcome {
 
@@ -23,18 +23,18 @@ public sealed interface PushOutcome {
     }
   }
 
-  /** The service will not take this one however often it is asked; others it may. */
+  /** The service permanently rejected this notification. It may accept others. */
   record Refused(String why) implements PushOutcome {}
 
   /**
-   * The service takes nothing now.
+   * The service is temporarily unavailable.
    *
-   * @param first the shortest wait before it is asked again; twice as long after each failure
-   * @param retryAfter how long the service asked to be left alone; null when it did not say
+   * @param first the minimum delay before the first retry; it doubles after each failure
+   * @param retryAfter the delay that the service requested; null if none
    */
   record Later(String why, Duration first, @Nullable Duration retryAfter) implements PushOutcome {
 
-    /** For services that say nothing of the first wait. */
+    /** The initial delay for services that specify none. */
     public static final Duration SOON = Duration.ofSeconds(3);
 
     public Later(String why, @Nullable Duration retryAfter) {
@@ -47,26 +47,26 @@ public sealed interface PushOutcome {
   }
 
   /**
-   * The device has had too many lately. The service is well, and others may be told.
+   * The service is rate-limiting this device. Other devices are unaffected.
    *
-   * @param rest before this device is told anything again
+   * @param rest the delay before this device is notified again
    */
   record TooMany(String why, Duration rest) implements PushOutcome {}
 
   /**
-   * The address belongs to another app, project or environment than this server is set up for.
-   * Which of the two is wrong does not follow from the answer, so that the device is kept; this
-   * notification is given up.
+   * The address belongs to a different app, project or environment than this server is configured
+   * for. The response does not show which side is wrong, so the device is kept and this
+   * notification is dropped.
    *
-   * @param remedy what an administrator can look at: one sentence, the same for all devices
+   * @param remedy what an administrator should check: one sentence, the same for all devices
    */
   record Foreign(String why, String remedy) implements PushOutcome {}
 
   /**
-   * The service takes nothing from this server until somebody mends a setting; this notification
-   * waits for that.
+   * The service rejects all requests from this server until a setting is fixed. This notification
+   * waits until then.
    *
-   * @param remedy what an administrator has to do: one sentence, the same for all devices
+   * @param remedy what an administrator must do: one sentence, the same for all devices
    */
   record Misconfigured(String why, String remedy) implements PushOutcome {}
 }

@@ -9,19 +9,20 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Where a URL that a user gave may lead us: to public addresses, over TLS. Anything else could be a
- * machine behind the operator's firewall that answers to us and not to the user.
+ * Restricts the destinations of user-supplied URLs to public addresses over TLS, which prevents
+ * server-side request forgery (SSRF). Any other address could be a machine behind the operator's
+ * firewall that the server can reach and the user cannot.
  *
- * <p>All addresses of the name must be allowed. The name is looked up here and once more when the
- * connection is made; between the two Java remembers the answer for half a minute. A name that
- * changes its address just as that ends gets past this, and no further than TLS: whoever is there
- * has no certificate for that name, and is told nothing.
+ * <p>All addresses of a host name must be allowed. The name is resolved here and again when
+ * connecting; Java caches the result for 30 seconds in between. A name that is rebound just as the
+ * cache expires passes this check but fails at TLS: the target has no certificate for the name and
+ * receives no data.
  *
- * @param networks addresses that may be called though they are not public, also without TLS
+ * @param networks non-public addresses that may be called, even without TLS
  */
 public record Reach(List<Network> networks) {
 
-  /** What is special among the addresses of IPv4 (RFC 6890), besides what Java knows of. */
+  /** The special-purpose IPv4 ranges (RFC 6890) that Java does not classify. */
   private static final List<Network> NOT_PUBLIC =
       List.of(
           Network.parse("0.0.0.0/8"),
@@ -33,12 +34,12 @@ public record Reach(List<Network> networks) {
           Network.parse("203.0.113.0/24"),
           Network.parse("240.0.0.0/4"));
 
-  /** The part of IPv6 that is given out to the public, without its special corners. */
+  /** The global unicast IPv6 range. Its special-purpose parts are excluded below. */
   private static final Network PUBLIC_6 = Network.parse("2000::/3");
 
   private static final List<Network> NOT_PUBLIC_6 =
       List.of(
-          Network.parse("2001::/23"), // Teredo and others that carry an IPv4 address
+          Network.parse("2001::/23"), // Teredo and other ranges that embed an IPv4 address
           Network.parse("2001:db8::/32"),
           Network.parse("2002::/16"), // 6to4
           Network.parse("3fff::/20"));
@@ -48,7 +49,7 @@ public record Reach(List<Network> networks) {
   }
 
   /**
-   * @throws IOException when the name has no address now
+   * @throws IOException if the host name cannot be resolved
    */
   public boolean allows(URI url) throws IOException {
     InetAddress[] addresses = InetAddress.getAllByName(url.getHost().replaceAll("[\\[\\]]", ""));

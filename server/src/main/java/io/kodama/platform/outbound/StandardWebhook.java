@@ -12,27 +12,27 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Calls that are signed as <a href="https://www.standardwebhooks.com">Standard Webhooks</a> says,
- * for which there are libraries: {@code webhook-signature} is the HMAC-SHA256 of id, time and body
- * with dots between.
+ * Signs requests according to <a href="https://www.standardwebhooks.com">Standard Webhooks</a>, for
+ * which verification libraries exist. {@code webhook-signature} is the HMAC-SHA256 of the id, the
+ * timestamp and the body, joined with dots.
  */
 public final class StandardWebhook {
 
-  /** What a secret begins with that is written as the standard has it. */
+  /** The prefix of a secret in the standard's format. */
   public static final String ENCODED_SECRET = "whsec_";
 
   private static final int SECRET_BYTES = 24;
 
   private StandardWebhook() {}
 
-  /** A new secret as the standard writes it. */
+  /** Returns a new secret in the standard's format. */
   public static String newSecret() {
     byte[] secret = new byte[SECRET_BYTES];
     new SecureRandom().nextBytes(secret);
     return ENCODED_SECRET + Base64.getEncoder().encodeToString(secret);
   }
 
-  /** A secret as the standard writes it, or any other text as it is. */
+  /** Returns the key of a secret in the standard's format, or the UTF-8 bytes of any other text. */
   public static byte[] key(String secret) {
     return secret.startsWith(ENCODED_SECRET)
         ? Base64.getDecoder().decode(secret.substring(ENCODED_SECRET.length()))
@@ -40,7 +40,7 @@ public final class StandardWebhook {
   }
 
   /**
-   * @param id the same for each attempt, so that the receiver can tell a repetition
+   * @param id the same for each attempt, so that the receiver can detect duplicates
    * @param body JSON
    */
   public static HttpRequest request(URI url, byte[] key, String id, Instant now, byte[] body) {

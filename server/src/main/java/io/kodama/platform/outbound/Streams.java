@@ -8,11 +8,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
- * How many requests are under way to one host. A new connection gets one, as it may bear no more
- * until somebody has signed in on it (Apple's does), and as twenty requests at once would open
- * twenty connections; each answer allows one more. Java's client does not tell how many a
- * connection bears, only that it was one too many; nor that it has closed an idle one, which it
- * does after half a minute. Thread-safe; blocks.
+ * An adaptive limit on concurrent requests to one host. A new connection starts with one request,
+ * because it may allow no more until a request has authenticated (as APNs does), and because twenty
+ * simultaneous requests would open twenty connections. Each response raises the limit by one. The
+ * JDK client reports only that a connection's stream limit was exceeded, not its value. Nor does it
+ * report closing an idle connection, which it does after 30 seconds. Thread-safe; blocks.
  */
 final class Streams {
 
@@ -29,17 +29,17 @@ final class Streams {
   private long leftNanos;
 
   /**
-   * @param nanoClock {@link System#nanoTime}, or a test's
+   * @param nanoClock {@link System#nanoTime}, or a test clock
    */
   Streams(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
   }
 
   /**
-   * Waits for its turn.
+   * Waits for a permit.
    *
    * @param deadlineNanos by the same clock
-   * @throws IOException when there is no room in time
+   * @throws IOException if no permit is available in time
    */
   void enter(long deadlineNanos) throws IOException, InterruptedException {
     lock.lockInterruptibly();
@@ -60,7 +60,7 @@ final class Streams {
     }
   }
 
-  /** One was answered: the connection bears what it bore, and perhaps one more. */
+  /** Releases a permit after a response, and raises the limit by one. */
   void answered() {
     lock.lock();
     try {
@@ -71,8 +71,8 @@ final class Streams {
   }
 
   /**
-   * One was not sent, as the connection bears no more than the others; or than one that has just
-   * been answered and is being cleared away. Waits a moment.
+   * Releases the permit of a request that exceeded the stream limit, lowers the limit and waits
+   * briefly. The excess may be a stream that has just completed and is still being cleaned up.
    */
   void crowded() throws InterruptedException {
     lock.lock();
@@ -87,7 +87,7 @@ final class Streams {
     }
   }
 
-  /** One was given up; nothing follows from it for the connection. */
+  /** Releases the permit of an abandoned request without changing the limit. */
   void givenUp() {
     lock.lock();
     try {
@@ -97,7 +97,7 @@ final class Streams {
     }
   }
 
-  /** The connection was lost, or there was none. */
+  /** Releases a permit after a connection failure, and resets the limit. */
   void lost() {
     lock.lock();
     try {

@@ -40,10 +40,10 @@ public final class WebhookClient implements AutoCloseable {
   /** The outcome of a call. */
   public sealed interface Result {
 
-    /** The receiver answered with a 2xx status. */
+    /** The receiver responded with a 2xx status. */
     record Accepted(String body) implements Result {}
 
-    /** The receiver answered with another status. */
+    /** The receiver responded with another status. */
     record Rejected(HttpResponse<String> response) implements Result {}
 
     /** The address is not allowed, or no complete response arrived within the limits. */

@@ -5,23 +5,23 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Token buckets by key. No call blocks; any thread. When the keeper of the buckets is away,
- * everything is allowed.
+ * Token buckets by key. Thread-safe and non-blocking. All requests are allowed while the backing
+ * store is unavailable.
  */
 public interface RateLimiter {
 
   /**
-   * Takes permits for a key, all or none.
+   * Acquires permits for a key, either all or none.
    *
-   * @param key what is limited, for example {@code login:203.0.113.7:alice}; bounded in length by
-   *     the caller, who uses it with one rate
-   * @param permits 1 to the burst, as more would never be there
-   * @return never completes exceptionally
-   * @throws IllegalArgumentException for any other number of permits
+   * @param key the subject of the limit, for example {@code login:203.0.113.7:alice}; the caller
+   *     bounds its length and always uses it with the same rate
+   * @param permits from 1 to the burst size
+   * @return a stage that never completes exceptionally
+   * @throws IllegalArgumentException if {@code permits} is out of range
    */
   CompletionStage<Decision> acquire(String key, Rate rate, int permits);
 
-  /** What {@link #acquire} demands of its arguments. */
+  /** Validates the arguments of {@link #acquire}. */
   static void check(Rate rate, int permits) {
     if (permits < 1 || permits > rate.burst()) {
       throw new IllegalArgumentException(
@@ -29,12 +29,12 @@ public interface RateLimiter {
     }
   }
 
-  /** Whether to go on. */
+  /** Whether the request may proceed. */
   sealed interface Decision {
     record Allowed() implements Decision {}
 
     /**
-     * @param retryAfter when as many permits will be there
+     * @param retryAfter the time until the requested permits are available
      */
     record Limited(Duration retryAfter) implements Decision {}
   }

@@ -1,6 +1,6 @@
 /**
- * Port: rate limits that hold for the whole system, each under a key such as a user or an address.
- * Limits of a single connection are that connection's own ({@link io.kodama.runtime.TokenBucket}).
+ * Port for system-wide rate limits, each keyed by a subject such as a user or an IP address. A
+ * connection enforces its per-connection limits itself ({@link io.kodama.runtime.TokenBucket}).
  * Adapters: {@code .memory}, {@code .redis}.
  */
 @NullMarked

@@ -9,14 +9,14 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * A script as a file under {@code /lua}. Every script answers with an array.
+ * A Lua script from a resource under {@code /lua}. Every script returns an array.
  *
- * @param name the file's name without its ending
- * @param sha1 what Redis knows it by
+ * @param name the file name without its extension
+ * @param sha1 the digest by which Redis identifies the script
  */
 public record LuaScript(String name, String text, String sha1) {
 
-  /** Reads it from the class path; a missing file is a bug of the build. */
+  /** Loads a script from the class path. A missing file indicates a broken build. */
   public static LuaScript named(String name) {
     try (InputStream file = LuaScript.class.getResourceAsStream("/lua/" + name + ".lua")) {
       if (file == null) {

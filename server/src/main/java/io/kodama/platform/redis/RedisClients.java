@@ -44,20 +44,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The process's way to Redis: one client, one shared connection for commands, further ones for
- * subscriptions, one timer. Any thread; nothing blocks but {@link #connect} and {@link #close}.
+ * The process's Redis client: one shared connection for commands, additional connections for
+ * subscriptions, and one timer. Thread-safe; only {@link #connect} and {@link #close} block.
  *
- * <p>Lettuce reconnects by itself, within a second, and subscribes again. While there is no
- * connection commands fail at once instead of waiting in memory; a command without an answer fails
- * after {@link #COMMAND_TIMEOUT}, and is not repeated on the next connection: every future
- * completes, and what was asked is done at most once.
+ * <p>Lettuce reconnects automatically within a second and resubscribes. While disconnected,
+ * commands fail immediately instead of being buffered. A command without a response fails after
+ * {@link #COMMAND_TIMEOUT} and is not replayed on the next connection. Every future therefore
+ * completes, and each command runs at most once.
  *
- * <p>Behind Sentinels each new connection, for subscriptions too, goes to the Redis that they name
- * at that moment. One that has stopped answering is left, since another may have taken its place.
+ * <p>With Sentinels, each new connection, including those for subscriptions, goes to the current
+ * primary. Connections to an unresponsive Redis are closed, because a failover may have replaced
+ * it.
  */
 public final class RedisClients implements AutoCloseable {
 
-  /** Longest wait for an answer. */
+  /** The maximum wait for a response. */
   public static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(2);
 
   private static final Logger LOG = LoggerFactory.getLogger(RedisClients.class);
@@ -68,7 +69,7 @@ public final class RedisClients implements AutoCloseable {
   private static final long PULSE_MILLIS = 1000;
   private static final int MAX_QUEUED_COMMANDS = 100_000;
 
-  /** Behind Sentinels, connections to a Redis that is silent for so long are given up. */
+  /** With Sentinels, connections are closed after Redis has been unresponsive for this long. */
   private static final Duration SILENCE = Duration.ofSeconds(5);
 
   private final ClientResources resources;
@@ -112,13 +113,13 @@ public final class RedisClients implements AutoCloseable {
   }
 
   /**
-   * Connects, and waits up to half a minute for a Redis that is still starting.
+   * Connects, waiting up to 30 seconds for a Redis that is still starting.
    *
    * @param url {@code redis://[:password@]host:port}, or {@code
-   *     redis-sentinel://[:password@]host:port,host:port,…#name} with the Sentinels and what they
-   *     call the Redis
+   *     redis-sentinel://[:password@]host:port,host:port,…#name} with the Sentinels and the master
+   *     name
    * @param sentinels credentials for the Sentinels; those in the URL apply only to the data nodes
-   * @throws RedisException when there is none by then
+   * @throws RedisException if Redis is not reachable in time
    * @throws ConfigException if Redis is in cluster mode, or the Sentinels reject the credentials
    */
   public static RedisClients connect(String url, Credentials sentinels) {
@@ -184,9 +185,9 @@ public final class RedisClients implements AutoCloseable {
   }
 
   /**
-   * A machine that vanished, or a firewall that forgot a connection, says nothing: the kernel asks
-   * on a connection that is silent, and gives up one on which nothing is acknowledged. A Redis that
-   * stands still is not affected, as its kernel answers.
+   * Enables TCP keepalive and the TCP user timeout, which detect a vanished machine or a firewall
+   * that has dropped the connection. A paused Redis is not affected, because its kernel still
+   * responds.
    */
   private static SocketOptions socketOptions(Duration connectTimeout) {
     SocketOptions.Builder options =
@@ -207,10 +208,10 @@ public final class RedisClients implements AutoCloseable {
   }
 
   /**
-   * Sends a command on the shared connection. Commands of one thread run in the order sent.
+   * Sends a command on the shared connection. Commands of one thread run in order.
    *
-   * @return completes within {@link #COMMAND_TIMEOUT}, exceptionally with a {@link RedisException}
-   *     when it is not known to be done, and after {@link #close}
+   * @return a future that completes within {@link #COMMAND_TIMEOUT}; it fails with a {@link
+   *     RedisException} if the outcome is unknown, and after {@link #close}
    */
   public <T> CompletableFuture<T> send(
       Function<RedisAsyncCommands<String, byte[]>, ? extends CompletionStage<T>> command) {
@@ -227,9 +228,9 @@ public final class RedisClients implements AutoCloseable {
   }
 
   /**
-   * Runs a script. Its answer holds {@code Long}, {@code byte[]} and lists of these.
+   * Runs a script. The result contains {@code Long}, {@code byte[]} and lists of these.
    *
-   * @param args texts, numbers and {@code byte[]}
+   * @param args strings, numbers and {@code byte[]}
    */
   public CompletableFuture<List<Object>> run(LuaScript script, List<String> keys, List<?> args) {
     String[] keyArray = keys.toArray(String[]::new);
@@ -250,8 +251,8 @@ public final class RedisClients implements AutoCloseable {
   }
 
   /**
-   * The same, in the order of the commands of one thread even when Redis has forgotten the script:
-   * its text goes along each time.
+   * Like {@link #run}, but always sends the script text, which preserves a thread's command order
+   * even if Redis has evicted the script.
    */
   public CompletableFuture<List<Object>> runInOrder(
       LuaScript script, List<String> keys, List<?> args) {
@@ -263,18 +264,18 @@ public final class RedisClients implements AutoCloseable {
   }
 
   /**
-   * A connection of its own for subscriptions, which the caller closes. Blocks until connected, as
-   * long as {@link #connect} does.
+   * Opens a dedicated pub/sub connection, which the caller must close. Blocks until connected, with
+   * the same timeout as {@link #connect}.
    */
   public StatefulRedisPubSubConnection<String, byte[]> subscriptions() {
     return patiently(() -> client.connectPubSub(CODEC));
   }
 
   /**
-   * Runs a task again and again on the one timer thread, which it must not block. What it throws is
-   * logged and does not end it.
+   * Runs a task periodically on the single timer thread, which it must not block. Exceptions are
+   * logged and do not cancel it.
    *
-   * @return cancel it to stop
+   * @return a future to cancel the task
    */
   public Future<?> every(Duration period, Runnable task) {
     return timing.every(period, timerJob.guard(task));
@@ -290,14 +291,14 @@ public final class RedisClients implements AutoCloseable {
     return timing.commandTimeout();
   }
 
-  /** Whether Redis answered within the last seconds. */
+  /** Returns true if Redis has responded within the last few seconds. */
   public boolean isReady() {
     return !closed
         && connection.isOpen()
         && timing.nanoTime() - lastPulseNanos < 3 * PULSE_MILLIS * 1_000_000;
   }
 
-  /** Closes every connection; adapters are closed before. Idempotent. */
+  /** Closes all connections. Close the adapters first. Idempotent. */
   @Override
   public void close() {
     if (closed) {
@@ -311,7 +312,7 @@ public final class RedisClients implements AutoCloseable {
         .awaitUninterruptibly(COMMAND_TIMEOUT.toMillis());
   }
 
-  /** The text of a bulk answer. */
+  /** Decodes a bulk string reply. */
   public static String text(Object answer) {
     return new String((byte[]) answer, StandardCharsets.UTF_8);
   }
@@ -323,7 +324,7 @@ public final class RedisClients implements AutoCloseable {
     }
   }
 
-  /** The open sockets of this process to a Redis that may be replaced while they stay open. */
+  /** Tracks the open sockets to a Redis that a failover may replace while they stay open. */
   private static final class Sockets implements NettyCustomizer {
     private final boolean replaceable;
     private final ChannelGroup open = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE);
@@ -342,8 +343,8 @@ public final class RedisClients implements AutoCloseable {
     }
 
     /**
-     * Has every connection made anew, to whichever Redis is in use now; not again while that may
-     * still go on. On the timer thread.
+     * Closes all connections so that they reconnect to the current primary, unless a previous
+     * reconnect may still be in progress. Runs on the timer thread.
      */
     void leave(long nowNanos) {
       if (!open.isEmpty() && nowNanos - leftNanos > SILENCE.toNanos()) {

@@ -10,9 +10,9 @@ import io.netty.resolver.dns.DnsServerAddressStreamProviders;
 import java.net.InetSocketAddress;
 
 /**
- * How the addresses of Redis and its Sentinels are found. Sentinels are asked one after the other,
- * and one that is gone may have a name that no name server answers for: that is given up after a
- * second, where Netty by itself waits for five. Blocks nobody.
+ * Resolves the host names of Redis and its Sentinels without blocking. Sentinels are tried in turn,
+ * and the DNS query for one that is gone may never be answered, so queries time out after one
+ * second instead of Netty's default of five.
  */
 final class RedisHosts {
 

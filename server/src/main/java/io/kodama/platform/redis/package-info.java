@@ -1,7 +1,7 @@
 /**
- * What the Redis adapters share: one client for the process, its connections, its timer and the
- * running of Lua scripts ({@link io.kodama.redis.RedisClients}). Names no key: each adapter lists
- * its own.
+ * Shared support for the Redis adapters: the process's client, connections, timer and Lua script
+ * execution ({@link io.kodama.redis.RedisClients}). It defines no keys; each adapter documents the
+ * keys it uses.
  */
 @NullMarked
 package io.kodama.platform.redis;

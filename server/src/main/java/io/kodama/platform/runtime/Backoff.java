@@ -20,14 +20,14 @@ public final class Backoff {
     this.random = random;
   }
 
-  /** The wait before the next attempt; at least one millisecond. */
+  /** Returns the delay before the next attempt, at least one millisecond. */
   public Duration next() {
     long ceiling = Math.min(cap.toMillis(), base.toMillis() << Math.min(failures, 20));
     failures++;
     return Duration.ofMillis(1 + random.nextLong(Math.max(1, ceiling)));
   }
 
-  /** Success: the next failure starts from the beginning. */
+  /** Resets the backoff after a success. */
   public void reset() {
     failures = 0;
   }

@@ -6,13 +6,14 @@ import java.util.Properties;
 import jdk.management.VirtualThreadSchedulerMXBean;
 
 /**
- * The threads that carry the virtual ones: one for each core, but more while a server starts.
+ * Configures the number of carrier threads for virtual threads: one per core, but more during
+ * startup.
  *
- * <p>A virtual thread that waits for a class to be loaded or initialized by another keeps its
- * carrier. On two cores, two of them stop all others, and if the one that they wait for is among
- * these, for good (JDK-8369238, mended in Java 26). Classes are loaded in the first minute. Later
- * more carriers than cores only take turns: with eight on two cores, messages of a cluster took
- * half as long again.
+ * <p>A virtual thread that waits for another to load or initialize a class pins its carrier. On two
+ * cores, two such threads block all others, and deadlock if the thread they wait for is among those
+ * (JDK-8369238, fixed in Java 26). Classes are loaded during the first minute. After that, more
+ * carriers than cores only compete: with eight on two cores, message latency in a cluster was 50%
+ * higher.
  */
 public final class CarrierThreads {
 
@@ -22,18 +23,18 @@ public final class CarrierThreads {
   private CarrierThreads() {}
 
   /**
-   * Has an effect until the first virtual thread is started; what was set by hand stays.
+   * Must be called before the first virtual thread starts. Explicitly set properties are kept.
    *
-   * @param properties the system's
+   * @param properties the system properties
    */
   public static void prepare(Properties properties) {
-    // One thread less to wake between a socket and the virtual thread that waits for it.
+    // Saves one thread wake-up between a socket and the virtual thread that waits for it.
     properties.putIfAbsent("jdk.pollerMode", "1");
     properties.putIfAbsent(
         "jdk.virtualThreadScheduler.parallelism", String.valueOf(whileStarting()));
   }
 
-  /** Blocks until classes are loaded, and leaves one for each core. */
+  /** Waits for the startup period to end, then reduces the carriers to one per core. */
   public static void settle() throws InterruptedException {
     Thread.sleep(STARTING);
     VirtualThreadSchedulerMXBean scheduler =

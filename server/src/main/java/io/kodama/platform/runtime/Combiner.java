@@ -10,14 +10,14 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the questions of many threads answered together: whoever's turn it is asks for all who wait.
- * So what costs the same for one question and for many is shared the more the busier it gets, and
- * nobody waits when it is quiet. Thread-safe; each thread has one question here at a time, so the
- * line is as long as there are threads.
+ * Batches the requests of many threads (flat combining): the thread that holds the lock executes
+ * the requests of all waiting threads. A cost that is the same for one request as for many is thus
+ * shared under load, and nothing waits when idle. Thread-safe. Each thread has one request at a
+ * time, so the queue is bounded by the number of threads.
  */
 public final class Combiner<Q, A> {
 
-  /** Answers some questions, each in its place. */
+  /** Executes a batch of requests and returns their results in the same order. */
   public interface Answering<Q, A> {
     List<A> answer(List<Q> questions);
   }
@@ -26,7 +26,7 @@ public final class Combiner<Q, A> {
 
     private final Q question;
 
-    /** Under the lock, as is what follows. */
+    /** Guarded by the lock, as are the following fields. */
     private boolean decided;
 
     private @Nullable A answer;
@@ -44,7 +44,7 @@ public final class Combiner<Q, A> {
   private final Queue<Part<Q, A>> waiting = new ConcurrentLinkedQueue<>();
 
   /**
-   * @param most how much is answered together, by weight; a heavier question is answered alone
+   * @param most the maximum total weight of a batch; a heavier request runs alone
    * @param answering called by one thread at a time
    */
   public Combiner(int most, ToIntFunction<Q> weight, Answering<Q, A> answering) {
@@ -54,10 +54,10 @@ public final class Combiner<Q, A> {
   }
 
   /**
-   * Blocks until the question is answered. What the answering throws, everybody hears whose
-   * question was among those it was asked.
+   * Blocks until the request has been executed. An exception from the handler is thrown to every
+   * caller in that batch.
    *
-   * @throws InterruptedException while it waits for its turn; it may still be answered
+   * @throws InterruptedException while waiting for the lock; the request may still be executed
    */
   public A ask(Q question) throws InterruptedException {
     Part<Q, A> part = new Part<>(question);
@@ -76,17 +76,17 @@ public final class Combiner<Q, A> {
     }
   }
 
-  /** Whether questions are being answered. */
+  /** Returns true if a batch is being executed. */
   public boolean isBusy() {
     return turn.isLocked();
   }
 
-  /** How many questions wait for the next answer. */
+  /** Returns the number of requests waiting for the next batch. */
   public int waiting() {
     return waiting.size();
   }
 
-  /** The first that waits, and all behind it that have room. */
+  /** Removes the first pending request and all following ones that fit into the batch. */
   private List<Part<Q, A>> gather() {
     List<Part<Q, A>> parts = new ArrayList<>();
     int sum = 0;

@@ -8,31 +8,31 @@ import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How much room a disk has. */
+/** The free and total space of a disk. */
 public record DataDisk(long freeBytes, long totalBytes) {
 
   private static final Logger LOG = LoggerFactory.getLogger(DataDisk.class);
 
   /**
-   * PostgreSQL writes its log in segments of this size (wal_segment_size) and takes room for one as
-   * a whole: with less, no message may be stored any more.
+   * PostgreSQL allocates its WAL in whole segments of this size (wal_segment_size). With less free
+   * space, storing a message can fail.
    */
   private static final long ENOUGH_FOR_A_SEGMENT = 16L << 20;
 
-  /** From here on somebody should make room before it is full. */
+  /** The free percentage below which space is reported as low. */
   private static final int LOW_PERCENT = 10;
 
-  /** What is free goes up and down a little all the time; nobody wants to hear of each turn. */
+  /** The higher recovery threshold keeps small fluctuations from causing repeated warnings. */
   private static final int LOW_NO_MORE_PERCENT = 12;
 
-  /** How much is left, as far as anybody has to do something about it. */
+  /** The severity of disk usage. */
   public enum Level {
     ROOM,
     LOW,
     FULL
   }
 
-  /** The disk that a folder is on, or will be once it is made. */
+  /** Returns the space of the disk that holds a folder. The folder need not exist yet. */
   public static DataDisk of(Path folder) {
     Path there = folder.toAbsolutePath().normalize();
     while (!Files.exists(there) && there.getParent() != null) {
@@ -52,7 +52,9 @@ public record DataDisk(long freeBytes, long totalBytes) {
   }
 
   /**
-   * @param before what it was when somebody looked last: a level is left later than it is reached
+   * Returns the current level, with hysteresis.
+   *
+   * @param before the previous level
    */
   public Level level(Level before) {
     if (isFull() || (before == Level.FULL && freeBytes < 2 * ENOUGH_FOR_A_SEGMENT)) {
@@ -62,7 +64,7 @@ public record DataDisk(long freeBytes, long totalBytes) {
     return freeBytes < totalBytes / 100 * bound ? Level.LOW : Level.ROOM;
   }
 
-  /** What is free, for people. */
+  /** Returns the free space in human-readable form. */
   public String free() {
     double megabytes = freeBytes / 1e6;
     return megabytes < 1000
@@ -70,13 +72,13 @@ public record DataDisk(long freeBytes, long totalBytes) {
         : String.format(Locale.ROOT, "%.1f GB free", megabytes / 1000);
   }
 
-  /** The reason of a failure, when it is a full disk; else what was found out about it. */
+  /** Returns a disk-full failure if the disk is full, otherwise the given failure. */
   public static StartFailure explain(Path folder, StartFailure found) {
     DataDisk disk = of(folder);
     return disk.isFull() ? disk.full(folder, found) : found;
   }
 
-  /** The same for a failure that nobody foresaw. */
+  /** Throws a disk-full failure for an unexpected exception if the disk is full. */
   public static void explain(Path folder, RuntimeException failure) throws StartFailure {
     DataDisk disk = of(folder);
     if (disk.isFull()) {

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Whose a file is, by number. Root may look after a server that runs as another user; what it
- * writes there has to be that user's, or the server cannot read it at its next start.
+ * The numeric owner and group of a file. Root may administer a server that runs as another user.
+ * Files that root writes must then belong to that user, or the server cannot read them at its next
+ * start.
  */
 public record FileOwner(int user, int group) {
 
@@ -29,9 +30,9 @@ public record FileOwner(int user, int group) {
   }
 
   /**
-   * Gives a file to this owner; without effect when it is theirs.
+   * Changes a file's owner to this one, if it differs.
    *
-   * @throws IOException when we may not, which only root may
+   * @throws IOException if that is not permitted; only root may change owners
    */
   public void take(Path file) throws IOException {
     FileOwner present = of(file);
@@ -43,7 +44,7 @@ public record FileOwner(int user, int group) {
     }
   }
 
-  /** Gives a folder and everything in it to this owner; for root only. */
+  /** Changes the owner of a directory and its contents recursively. Requires root. */
   public void takeAll(Path folder) throws IOException {
     List<Path> files;
     try (Stream<Path> walk = Files.walk(folder)) {

@@ -11,12 +11,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A folder with all that is in it. Any thread; blocks. */
+/** Recursive operations on directories. Thread-safe; blocks. */
 public final class FileTree {
 
   private FileTree() {}
 
-  /** Does nothing where there is none. */
+  /** Deletes a directory recursively. Does nothing if it does not exist. */
   public static void delete(Path folder) throws IOException {
     if (!Files.exists(folder)) {
       return;
@@ -45,7 +45,7 @@ public final class FileTree {
     }
   }
 
-  /** In bytes; of a folder that changes meanwhile, about so many. */
+  /** Returns the total size in bytes, which is approximate if the directory is changing. */
   public static long size(Path folder) throws IOException {
     try (Stream<Path> walk = Files.walk(folder)) {
       return walk.mapToLong(file -> file.toFile().length()).sum();

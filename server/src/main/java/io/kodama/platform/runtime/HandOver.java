@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One thread that hands events and results to others, one at a time, in the order in which it was
- * given them; so that whose code is slow slows its own kind only, and not the I/O. What waits is
- * bounded by what its owner lets be under way. Thread-safe; no call blocks.
+ * Runs callbacks on one thread, one at a time, in submission order, so that a slow callback delays
+ * only others of its kind and not the I/O threads. The queue is bounded only by how much work the
+ * owner keeps in flight. Thread-safe and non-blocking.
  */
 public final class HandOver implements AutoCloseable {
 
@@ -28,7 +28,7 @@ public final class HandOver implements AutoCloseable {
         Executors.newSingleThreadExecutor(Thread.ofPlatform().name(threadName).daemon().factory());
   }
 
-  /** Runs it on the thread; what it throws is logged. After {@link #close} it is not run. */
+  /** Runs a task on the thread and logs any exception. Does nothing after {@link #close}. */
   public void run(Runnable event) {
     try {
       thread.execute(() -> guarded(event));
@@ -37,7 +37,10 @@ public final class HandOver implements AutoCloseable {
     }
   }
 
-  /** Completes on the thread with what is supplied there; exceptionally after {@link #close}. */
+  /**
+   * Runs a supplier on the thread and completes there with its result. Completes exceptionally
+   * after {@link #close}.
+   */
   public <T> CompletableFuture<T> call(Supplier<T> answer) {
     CompletableFuture<T> handed = new CompletableFuture<>();
     try {
@@ -49,9 +52,10 @@ public final class HandOver implements AutoCloseable {
   }
 
   /**
-   * Completes on the thread as the other does; exceptionally after {@link #close}.
+   * Returns a future that completes on the thread with the outcome of another stage, or
+   * exceptionally after {@link #close}.
    *
-   * @param first gets the result before anybody else, on the thread
+   * @param first receives the result on the thread, before any dependent action
    */
   public <T> CompletableFuture<T> after(CompletionStage<T> other, Consumer<T> first) {
     CompletableFuture<T> handed = new CompletableFuture<>();
@@ -74,7 +78,7 @@ public final class HandOver implements AutoCloseable {
     return handed;
   }
 
-  /** Takes nothing more; what was given before is still run. Idempotent. */
+  /** Rejects new tasks. Already submitted tasks still run. Idempotent. */
   @Override
   public void close() {
     thread.shutdown();

@@ -12,17 +12,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Looks up the addresses of hosts, and does not wait for a name that no name server answers for, as
- * that of a machine that is gone may be: the system by itself tries for up to half a minute. Any
- * thread.
+ * Resolves host names with a timeout. The name of a machine that is gone may never be answered, and
+ * the system resolver would wait up to 30 seconds. Thread-safe.
  *
- * <p>A name is asked for once at a time. Whoever comes while that goes on waits for what is left of
- * the patience, and so not at all when somebody has waited before. Should an answer come after all,
- * Java remembers it for the next who ask.
+ * <p>Only one lookup per name runs at a time. Callers that join it wait only for the rest of its
+ * timeout, and not at all once that has elapsed. If a response arrives later, Java caches it for
+ * the next caller.
  */
 public final class HostLookup {
 
-  /** The system's way to look a host up. */
+  /** The system resolver. */
   @FunctionalInterface
   public interface Resolver {
     InetAddress[] resolve(String host) throws UnknownHostException;
@@ -44,22 +43,24 @@ public final class HostLookup {
   }
 
   /**
-   * Has Java ask again after a second for a name that was not known, instead of ten: a container
-   * that starts again has none for a moment. For the whole process, before it looks for any host.
+   * Lowers Java's negative DNS cache TTL from ten seconds to one, because a restarting container is
+   * briefly unresolvable. Applies to the whole process and must be called before the first lookup.
    */
   public static void forgetUnknownHostsSoon() {
     Security.setProperty("networkaddress.cache.negative.ttl", "1");
   }
 
-  /** Begins to look hosts up, so that {@link #find} waits for all of them together. */
+  /**
+   * Starts lookups in parallel, so that later calls of {@link #find} wait for them concurrently.
+   */
   public void begin(Iterable<String> hosts) {
     hosts.forEach(host -> questions.computeIfAbsent(host, this::ask));
   }
 
   /**
-   * The addresses of a host; blocks for as long as the patience lasts.
+   * Returns the addresses of a host. Blocks up to the timeout.
    *
-   * @throws UnknownHostException when there is no such host, or no answer by then
+   * @throws UnknownHostException if the host does not exist or the lookup timed out
    */
   public InetAddress[] find(String host) throws UnknownHostException {
     Question question = questions.computeIfAbsent(host, this::ask);
@@ -82,7 +83,7 @@ public final class HostLookup {
     return failure;
   }
 
-  /** On a thread that may wait in the system, which would hold up others on a virtual one. */
+  /** Uses a platform thread, because the native call would pin the carrier of a virtual thread. */
   private Question ask(String host) {
     CompletableFuture<InetAddress[]> answer = new CompletableFuture<>();
     Thread.ofPlatform()

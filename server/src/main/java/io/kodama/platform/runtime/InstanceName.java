@@ -4,8 +4,8 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 
 /**
- * What this run of the process is called among those of the installation: the server's name, which
- * stays, and something that no earlier run had.
+ * Generates a name for this run of the process that is unique in the installation: the stable
+ * server name plus a random suffix.
  */
 public final class InstanceName {
 

@@ -7,19 +7,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What was started, to be stopped in the reverse order. A part that fails to stop is logged and
- * does not keep the others from being stopped. Any thread; closing blocks and is idempotent.
+ * Stops started components in reverse order. A failure to stop one is logged and does not affect
+ * the others. Thread-safe; closing blocks and is idempotent.
  */
 public final class Lifecycle implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Lifecycle.class);
 
-  /** Stopping a part takes less than this unless something is wrong or much is in flight. */
+  /** Slower stops are logged. They indicate a problem or a large amount of in-flight work. */
   private static final Duration WORTH_A_LINE = Duration.ofSeconds(1);
 
   private final Deque<Part> started = new ArrayDeque<>();
 
-  /** How a part is stopped. */
+  /** Stops a component. */
   public interface Stop {
     void run() throws Exception;
   }
@@ -27,7 +27,8 @@ public final class Lifecycle implements AutoCloseable {
   private record Part(String name, Stop stop) {}
 
   /**
-   * Called when the part was started, or before it is, if half a start leaves something to stop.
+   * Registers a stop action. Call it after starting the component, or before if a partial start
+   * needs cleanup.
    */
   public synchronized void onStop(String name, Stop stop) {
     started.push(new Part(name, stop));

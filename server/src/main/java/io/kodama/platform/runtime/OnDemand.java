@@ -2,10 +2,10 @@ package io.kodama.platform.runtime;
 
 import org.jspecify.annotations.Nullable;
 
-/** Something that is opened when it is first asked for. Used by one thread at a time. */
+/** A resource that is opened on first use. Not thread-safe. */
 public final class OnDemand<T> {
 
-  /** How it is opened. */
+  /** Opens the resource. */
   public interface Opening<T> {
     T open() throws StartFailure;
   }
@@ -26,7 +26,7 @@ public final class OnDemand<T> {
     return value;
   }
 
-  /** Null when nobody has asked for it. */
+  /** Returns the resource, or null if it has not been opened. */
   public @Nullable T ifOpened() {
     return opened;
   }

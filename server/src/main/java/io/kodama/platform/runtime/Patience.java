@@ -3,27 +3,29 @@ package io.kodama.platform.runtime;
 import java.time.Duration;
 
 /**
- * How long to wait with what somebody does not take: twice as long each time, and not for ever.
+ * An exponential retry delay with a cap and a deadline.
  *
- * @param first after the first attempt
- * @param doublings after so many more it waits no longer each time
- * @param end when to give up
+ * @param first the delay after the first attempt
+ * @param doublings how many times the delay doubles before it stays constant
+ * @param end the total time after which to give up
  */
 public record Patience(Duration first, int doublings, Duration end) {
 
   /**
-   * @param failures attempts before the one that just failed
+   * Returns the delay before the next attempt.
+   *
+   * @param failures the number of attempts before the one that just failed
    */
   public Duration pause(int failures) {
     return first.multipliedBy(1L << Math.min(failures, doublings));
   }
 
-  /** Whether something waited long enough. */
+  /** Returns true if the deadline has passed. */
   public boolean isOver(Duration waited) {
     return waited.compareTo(end) > 0;
   }
 
-  /** So many attempts there are until the end. */
+  /** Returns the number of attempts that fit before the deadline. */
   public int attempts() {
     int attempts = 0;
     Duration waited = Duration.ZERO;

@@ -5,7 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs a task repeatedly on a virtual thread of its own, as a {@link BackgroundJob}. A task that
+ * Runs a task repeatedly on a dedicated virtual thread, as a {@link BackgroundJob}. A task that
  * throws runs again after the next period. Closing neither waits for the task nor interrupts it.
  */
 public final class PeriodicTask implements AutoCloseable {
@@ -22,19 +22,19 @@ public final class PeriodicTask implements AutoCloseable {
     this(new BackgroundJob(name), period, task);
   }
 
-  /** The same for a job that already exists. */
+  /** Creates a task for an existing job. */
   public PeriodicTask(BackgroundJob job, Duration period, Runnable task) {
     this.job = job;
     this.period = period;
     this.task = task;
   }
 
-  /** The first time is now. */
+  /** Starts the task, running it immediately. */
   public void start() {
     Thread.ofVirtual().name(job.name()).start(() -> repeat(Duration.ZERO));
   }
 
-  /** The first time is after a period. */
+  /** Starts the task, running it first after one period. */
   public void startLater() {
     Thread.ofVirtual().name(job.name()).start(() -> repeat(period));
   }

@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Whether it is time to say again that something still does not work: the first time, and then once
- * a minute, however often it is tried. Thread-safe.
+ * Rate-limits a repeated warning: the first occurrence is logged, and then one per minute.
+ * Thread-safe.
  */
 public final class Reminder {
 
@@ -24,14 +24,14 @@ public final class Reminder {
     this.next = new AtomicLong(nanoClock.getAsLong());
   }
 
-  /** True for one caller at a time; it is expected to say so. */
+  /** Returns true, to a single caller, if the warning should be logged now. */
   public boolean isDue() {
     long now = nanoClock.getAsLong();
     long due = next.get();
     return now - due >= 0 && next.compareAndSet(due, now + PAUSE_NANOS);
   }
 
-  /** It works: the next failure is told at once. */
+  /** Resets the throttle after a success, so that the next failure is logged immediately. */
   public void reset() {
     next.set(nanoClock.getAsLong());
   }

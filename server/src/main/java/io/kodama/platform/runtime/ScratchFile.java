@@ -5,14 +5,14 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 
-/** What is too much for memory, for as long as this process needs it. */
+/** Temporary files for data that does not fit in memory. */
 public final class ScratchFile {
 
   private ScratchFile() {}
 
   /**
-   * Gone from its folder once it is open: whatever ends this process, nothing of what people wrote
-   * stays behind.
+   * Opens a temporary file that is unlinked immediately, so no user content remains on disk however
+   * the process ends.
    */
   public static FileChannel open() throws IOException {
     return FileChannel.open(

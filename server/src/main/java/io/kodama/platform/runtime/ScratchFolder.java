@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Like {@link ScratchFile}, for what must have a name. A lock tells that somebody is at work in it:
- * what a killed process leaves behind, {@link #sweep} removes. For one owner.
+ * Like {@link ScratchFile}, but for files that need a name. A lock marks the directory as in use,
+ * and {@link #sweep} removes directories left by killed processes. Not thread-safe.
  */
 public final class ScratchFolder implements AutoCloseable {
 
@@ -31,7 +31,7 @@ public final class ScratchFolder implements AutoCloseable {
   }
 
   /**
-   * @param place where it is made
+   * @param place the parent directory
    */
   public static ScratchFolder in(Path place) throws IOException {
     Path folder = Files.createTempDirectory(place, PREFIX);
@@ -42,12 +42,12 @@ public final class ScratchFolder implements AutoCloseable {
     return new ScratchFolder(folder, lock);
   }
 
-  /** Where files with names may be put. */
+  /** Returns the directory in which to create files. */
   public Path path() {
     return folder;
   }
 
-  /** Removes what processes left in a place that have ended since. */
+  /** Removes the scratch directories that terminated processes left in a directory. */
   public static void sweep(Path place) {
     try (DirectoryStream<Path> folders = Files.newDirectoryStream(place, PREFIX + "*")) {
       for (Path folder : folders) {

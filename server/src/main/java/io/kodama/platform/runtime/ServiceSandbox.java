@@ -13,9 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Where a systemd service may write, for a command that runs outside of it. Blocks.
+ * Determines where a systemd service may write, for commands that run outside the service. Blocks.
  *
- * @param properties of the unit with its drop-ins, as {@code systemctl show} prints them
+ * @param properties the properties of the unit and its drop-ins, as {@code systemctl show} prints
+ *     them
  */
 public record ServiceSandbox(Map<String, String> properties) {
 

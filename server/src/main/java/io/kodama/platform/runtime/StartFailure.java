@@ -6,8 +6,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server cannot start for a reason that the operator can mend; the message is one sentence that
- * says how.
+ * Thrown when the server cannot start for a reason that the operator can fix. The message is one
+ * sentence that explains how.
  */
 public final class StartFailure extends Exception {
 
@@ -22,10 +22,10 @@ public final class StartFailure extends Exception {
   }
 
   /**
-   * A dependency that did not answer in time.
+   * Creates a failure for a dependency that did not respond in time.
    *
-   * @param where its address, without secrets
-   * @param setting which setting names it
+   * @param where its address, without credentials
+   * @param setting the setting that configures it
    */
   public static StartFailure unreachable(
       String what, String where, String setting, Throwable cause) {
@@ -45,7 +45,7 @@ public final class StartFailure extends Exception {
     }
   }
 
-  /** What was wrong in the first place, in one line. */
+  /** Returns the message of the root cause, as one line. */
   public static String root(Throwable failure) {
     Throwable root = failure;
     while (root.getCause() != null) {

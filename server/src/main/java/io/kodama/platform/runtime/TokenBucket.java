@@ -3,8 +3,8 @@ package io.kodama.platform.runtime;
 import java.time.Duration;
 
 /**
- * A rate limit kept by one owner: not thread-safe. Starts full. The clock is handed in with each
- * call, in nanoseconds of {@link System#nanoTime}.
+ * A token bucket rate limiter that starts full. Not thread-safe. Each call is given the current
+ * {@link System#nanoTime}.
  */
 public final class TokenBucket {
 
@@ -20,7 +20,7 @@ public final class TokenBucket {
     this.lastNanos = nowNanos;
   }
 
-  /** Takes so many permits if all are there. */
+  /** Acquires the permits if all of them are available. */
   public boolean tryAcquire(int permits, long nowNanos) {
     refill(nowNanos);
     if (available < permits) {
@@ -31,9 +31,9 @@ public final class TokenBucket {
   }
 
   /**
-   * How long until so many permits are available.
+   * Returns the time until this many permits are available.
    *
-   * @param permits 1 to the burst: more are never available at once
+   * @param permits from 1 to the burst size; more are never available at once
    */
   public Duration until(int permits, long nowNanos) {
     refill(nowNanos);

@@ -2,7 +2,7 @@ package io.kodama.platform.runtime;
 
 import java.util.Objects;
 
-/** What this jar is, from its manifest. */
+/** The server version, from the jar manifest. */
 public final class Version {
 
   private Version() {}

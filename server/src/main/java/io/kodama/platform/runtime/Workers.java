@@ -5,18 +5,18 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Virtual threads that do what is due, one thing after the other, and look again after a second
- * when nothing is. What fails is due again.
+ * A pool of virtual threads that each process due items one at a time, and poll again after a
+ * second when there are none. A failed item becomes due again.
  */
 public final class Workers implements AutoCloseable {
 
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
-  /** Does one thing. */
+  /** Processes one item. */
   @FunctionalInterface
   public interface Task {
 
-    /** Whether there was something to do. */
+    /** Returns true if there was an item to process. */
     boolean run() throws InterruptedException;
   }
 
@@ -26,7 +26,7 @@ public final class Workers implements AutoCloseable {
   private final ExecutorService threads;
 
   /**
-   * @param name of the threads, and in the log
+   * @param name used for the threads and in the log
    */
   public Workers(String name, int count, Task task) {
     this.job = new BackgroundJob(name);
@@ -65,7 +65,7 @@ public final class Workers implements AutoCloseable {
     }
   }
 
-  /** What is under way is interrupted, and not waited for. */
+  /** Interrupts running tasks without waiting for them. */
   @Override
   public void close() {
     threads.shutdownNow();

@@ -15,8 +15,8 @@ public final class WritableDirectory {
   private WritableDirectory() {}
 
   /**
-   * Returns the reason and the remedy, or nothing if this process can write to the directory or
-   * create it.
+   * Returns the cause and the fix, or empty if this process can write to the directory or create
+   * it.
    */
   public static Optional<String> problem(Path directory) {
     Path wanted = directory.toAbsolutePath().normalize();
@@ -39,7 +39,8 @@ public final class WritableDirectory {
       return denied(directory, user)
           + (isService ? " The systemd unit must allow it too. " + allowInUnit(directory) : "");
     }
-    // Reasons are in the system's language. Besides a permission, a read-only mount is the usual.
+    // The failure message is localized and cannot be parsed. After missing permissions, a read-only
+    // mount is the most common cause.
     String reason = "Cannot write to %s (%s). ".formatted(directory, StartFailure.root(failure));
     return isService
         ? reason + "The systemd unit makes most directories read-only. " + allowInUnit(directory)

@@ -1,5 +1,5 @@
 /**
- * What several parts need and none owns: rates, backoff, handing over work. Uses nothing of ours.
+ * Shared utilities such as rate limits, backoff and executors. Depends on no other Kodama package.
  */
 @NullMarked
 package io.kodama.platform.runtime;

@@ -5,13 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** What programs attach to a message that is no file: a few lines with a title. */
+/** Converts Slack's message attachments, which are titled blocks of text and not files. */
 public final class Attached {
 
   private Attached() {}
 
   /**
-   * @param words makes Markdown of a text, which depends on who wrote it
+   * Returns the attachment as Markdown.
+   *
+   * @param words converts a text to Markdown; the conversion depends on the sender
    */
   public static String toMarkdown(JsonNode attached, UnaryOperator<String> words) {
     List<String> parts = new ArrayList<>();

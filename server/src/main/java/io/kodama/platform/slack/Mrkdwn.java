@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts Slack's mrkdwn: one asterisk for bold, one tilde for strikethrough, links and mentions
- * in angle brackets, and three escaped characters. In {@linkplain TextSpans code and addresses}
- * only the escapes and links are resolved, which Slack also writes there.
+ * in angle brackets, and three escaped characters. In {@linkplain TextSpans code and URLs} only
+ * escapes and links are resolved, because Slack writes those there too.
  */
 final class Mrkdwn {
 
@@ -175,7 +175,7 @@ final class Mrkdwn {
     return EVERYBODY.contains(name) ? names.everybody(name) : label == null ? name : label;
   }
 
-  /** Returns a link, or only the label if the address is empty. A blank label counts as none. */
+  /** Returns a link, or only the label if the URL is empty. A blank label counts as none. */
   static String linkOrLabel(String address, String label) {
     return address.isEmpty() ? label : link(address, label.isBlank() ? null : label);
   }
@@ -191,7 +191,7 @@ final class Mrkdwn {
         : address;
   }
 
-  /** An address, with a text for it where there is one. */
+  /** Returns a Markdown link, or the bare URL if there is no distinct label. */
   static String link(String address, @Nullable String label) {
     String plain = withoutScheme(address);
     if (label == null || label.equals(address) || label.equals(plain)) {

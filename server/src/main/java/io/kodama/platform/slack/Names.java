@@ -2,11 +2,13 @@ package io.kodama.platform.slack;
 
 import org.jspecify.annotations.Nullable;
 
-/** What stands in a text where somebody or something is named by an id. */
+/** Resolves the user, channel, group and emoji references in a Slack message to text. */
 public interface Names {
 
   /**
-   * @param label what the text says itself; null for nothing
+   * Returns the text for a user mention.
+   *
+   * @param label the label in the message; null if there is none
    */
   String user(String id, @Nullable String label);
 
@@ -18,14 +20,14 @@ public interface Names {
   }
 
   /**
-   * What calls everybody in a channel.
+   * Returns the text for a mention of the whole channel.
    *
-   * @param which as Slack has it, such as {@code here}
+   * @param which Slack's keyword, such as {@code here}
    */
   default String everybody(String which) {
     return "@" + which;
   }
 
-  /** What stands for an emoji, by its name without colons. */
+  /** Returns the text for an emoji name, which is given without colons. */
   String emoji(String name);
 }

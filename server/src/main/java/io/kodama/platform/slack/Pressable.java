@@ -9,19 +9,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A button of a message of Slack that calls its program back. One that leads somewhere is a link in
+ * A button in a Slack message that sends a callback to its bot. Buttons with a URL become links in
  * the text instead: see {@link SlackText}.
  *
- * @param id its {@code action_id}, where it has none its {@code value}; of an attachment its {@code
- *     value}, else its {@code name}. The first of these that no button before it has
- * @param style {@code primary}, {@code danger}, or an empty text
+ * @param id the first value that no earlier button uses: {@code action_id}, then {@code value}, or
+ *     for an attachment {@code value}, then {@code name}
+ * @param style {@code primary}, {@code danger} or an empty string
  */
 public record Pressable(String id, String label, String style) {
 
   /** Levels of JSON nesting. Block Kit needs about half as many. */
   private static final int MAX_DEPTH = 24;
 
-  /** All of a message, in their order. Any thread. */
+  /** Returns the buttons of a message, in order. Thread-safe. */
   public static List<Pressable> of(JsonNode message) {
     List<Pressable> found = new ArrayList<>();
     Set<String> ids = new HashSet<>();

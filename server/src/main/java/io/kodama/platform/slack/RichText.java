@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What people write in Slack's editor: parts of a text, each with its look. */
+/** Converts the rich text blocks of Slack's editor, which consist of styled text elements. */
 final class RichText {
 
   private RichText() {}
@@ -66,7 +66,7 @@ final class RichText {
     return text.toString();
   }
 
-  /** Without any look. */
+  /** Returns the text of a section without formatting. */
   private static String words(JsonNode section) {
     StringBuilder text = new StringBuilder();
     for (JsonNode element : section.path("elements")) {
@@ -133,7 +133,7 @@ final class RichText {
     return tone < 2 || tone > 6 ? "" : "::skin-tone-" + tone;
   }
 
-  /** Signs that would be marks, though somebody meant them as they are. */
+  /** Escapes literal characters that Markdown would interpret as formatting. */
   static String literal(String text) {
     String safe = text;
     for (String sign : new String[] {"*", "`"}) {

@@ -1,4 +1,4 @@
-/** Around the server: texts as Slack's programs write them, read as Markdown. */
+/** Converts Slack's message formats to Markdown. */
 @NullMarked
 package io.kodama.platform.slack;
 

@@ -7,10 +7,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How often something took how long, in buckets. Buckets of different processes and times add up,
- * which percentiles do not.
+ * A latency histogram. Unlike percentiles, histograms of different processes and intervals can be
+ * added.
  *
- * @param buckets by upper bound in nanoseconds, counts of that bucket alone; empty ones left out
+ * @param buckets the non-cumulative count of each non-empty bucket, by upper bound in nanoseconds
  */
 public record Latency(NavigableMap<Long, Long> buckets) {
 
@@ -30,7 +30,7 @@ public record Latency(NavigableMap<Long, Long> buckets) {
     return new Latency(sum);
   }
 
-  /** What came since an earlier reading of the same thing. */
+  /** Returns the difference from an earlier snapshot of the same histogram. */
   public Latency since(Latency earlier) {
     NavigableMap<Long, Long> difference = new TreeMap<>();
     buckets.forEach(
@@ -44,8 +44,8 @@ public record Latency(NavigableMap<Long, Long> buckets) {
   }
 
   /**
-   * The time that so many took at most, in milliseconds, as near as the buckets tell: within one, a
-   * straight line. Zero when there is none.
+   * Returns a percentile in milliseconds, interpolated linearly within its bucket, or 0 if the
+   * histogram is empty.
    *
    * @param fraction 0 to 1, for example 0.99
    */

@@ -1,15 +1,15 @@
 package io.kodama.platform.telemetry;
 
 /**
- * How things stand in one process, or in several together, at a moment.
+ * The gauge values of one process, or the total of several, at one point in time.
  *
  * @param connections open WebSockets
- * @param rooms rooms with a connection here
- * @param outboxBytes waiting to be written to clients
- * @param partitions of the ingest log read here
- * @param windowDrafts accepted here, waiting for their receipt
- * @param queueDrafts waiting to be stored, as far as this process sees
- * @param queueOldestMillis age of the oldest of these
+ * @param rooms rooms with a local connection
+ * @param outboxBytes bytes waiting to be written to clients
+ * @param partitions the ingest log partitions that are read locally
+ * @param windowDrafts accepted drafts that are waiting for their receipt
+ * @param queueDrafts drafts waiting to be stored, as seen by this process
+ * @param queueOldestMillis the age of the oldest of these drafts
  */
 public record Levels(
     long connections,

@@ -24,13 +24,13 @@ import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Everything the server measures, by name. Thread-safe; each call costs tens of nanoseconds and
- * never blocks. Names are Prometheus names without the suffix that the format adds; tags come from
- * enums and job names only. Durations between nodes are by their wall clocks.
+ * Defines and records all server metrics. Thread-safe; each call costs tens of nanoseconds and
+ * never blocks. Names are Prometheus names without the suffix that the format adds. Tags come only
+ * from enums and job names. Durations that span nodes use their wall clocks.
  */
 public final class Metrics implements AutoCloseable {
 
-  /** Why something sent by a client was refused. */
+  /** The reason why a client's frame or request was rejected. */
   public enum RefusedFor {
     BAD_REQUEST,
     NOT_MEMBER,
@@ -40,68 +40,68 @@ public final class Metrics implements AutoCloseable {
     INTERNAL
   }
 
-  /** Why a gateway compared its rooms with the store. */
+  /** The reason why a gateway reconciled its rooms with the store. */
   public enum ReconciledFor {
-    /** A hint jumped over a {@code seq}. */
+    /** A delivery hint skipped a {@code seq}. */
     GAP,
-    /** The delivery bus said that hints may have been lost. */
+    /** The delivery bus reported that hints may have been lost. */
     POSSIBLE_LOSS
   }
 
-  /** What became of a question to a standby of the database. */
+  /** The outcome of a query to a database standby. */
   public enum AskedStandby {
     ANSWERED,
-    /** It had less than the caller knew of; the primary answered. */
+    /** The standby was behind the caller's known position, so the primary served the query. */
     BEHIND,
-    /** It could not be asked; the primary answered. */
+    /** The standby was unavailable, so the primary served the query. */
     AWAY
   }
 
-  /** What became of a question to the store that files lie in. */
+  /** The outcome of a call to the blob store. */
   public enum AskedFiles {
     ANSWERED,
-    /** It did not answer in time, or refused. */
+    /** The call timed out or was rejected. */
     AWAY,
-    /** So many waited for it that it was not asked. */
+    /** The call was not made because too many were already waiting. */
     BUSY
   }
 
-  /** What the remote store was asked. */
+  /** The type of a call to the external message store. */
   public enum AskedRemote {
     WRITE,
     READ,
-    /** Whether a message is there already. */
+    /** A duplicate check. */
     FIND,
-    /** Anything, and it did not answer. */
+    /** A call of any type that failed. */
     IN_VAIN
   }
 
-  /** How far a notification got. */
+  /** The stage that a push notification has reached. */
   public enum PushHop {
-    /** Somebody is to be told. */
+    /** A user is to be notified. */
     DECIDED,
     QUEUED,
-    /** Its service is being asked; counted again for each attempt. */
+    /** A request to the push service is being made. Counted for each attempt. */
     SENT,
     ACCEPTED,
-    /** Read, shown or muted before it was sent. */
+    /** The message was read, shown or muted before the notification was sent. */
     DROPPED,
-    /** The service did not take it now. */
+    /** The push service failed temporarily. */
     POSTPONED,
-    /** The service never will. */
+    /** The push service rejected it permanently. */
     REFUSED,
-    /** The device is not there any more. */
+    /** The device is no longer registered. */
     GONE,
-    /** A setting of ours does not fit the service or the device; the log says which. */
+    /** A server setting does not match the push service or the device. The log has the details. */
     MISCONFIGURED
   }
 
-  /** What became of an e-mail. */
+  /** The outcome of sending an email. */
   public enum Mailed {
     SENT,
-    /** The mail server did not take it now. */
+    /** The mail server failed temporarily. */
     POSTPONED,
-    /** It cannot be delivered. */
+    /** The email is undeliverable. */
     REFUSED
   }
 
@@ -149,13 +149,15 @@ public final class Metrics implements AutoCloseable {
 
   private final Traces traces;
 
-  /** Of a process that follows no message. */
+  /** Creates metrics with tracing disabled. */
   public Metrics() {
     this(Traces.off());
   }
 
   /**
-   * @param traces closed with this
+   * Creates metrics with tracing.
+   *
+   * @param traces closed together with this object
    */
   public Metrics(Traces traces) {
     this.traces = traces;
@@ -179,7 +181,10 @@ public final class Metrics implements AutoCloseable {
     gc.bindTo(registry);
   }
 
-  /** Follows single messages through the processes; what is counted here is all of them. */
+  /**
+   * Returns the tracer. It follows individual messages across processes, while the metrics count
+   * all messages.
+   */
   public Traces traces() {
     return traces;
   }
@@ -197,7 +202,7 @@ public final class Metrics implements AutoCloseable {
     Objects.requireNonNull(refused.get(reason)).increment();
   }
 
-  /** One committed batch. */
+  /** Records a committed batch. */
   public void committed(int drafts, int storedMessages, int duplicates, Duration transactionTime) {
     batch.record(drafts);
     stored.increment(storedMessages);
@@ -205,7 +210,7 @@ public final class Metrics implements AutoCloseable {
     commit.record(transactionTime);
   }
 
-  /** One message's way from acceptance to commit. */
+  /** Records a message's time from acceptance to commit. */
   public void ackToCommit(Duration time) {
     ackToCommit.record(positive(time));
   }
@@ -227,17 +232,17 @@ public final class Metrics implements AutoCloseable {
     parked.increment();
   }
 
-  /** One frame appended to the ingest log. */
+  /** Records a frame that was appended to the ingest log. */
   public void frame(int drafts) {
     frame.record(drafts);
   }
 
-  /** Live events written, counted once for each connection that gets them. */
+  /** Counts delivered live events, once for each receiving connection. */
   public void eventsDelivered(long copies) {
     eventsDelivered.increment((double) copies);
   }
 
-  /** Messages put into outboxes, counted once for each connection that gets them. */
+  /** Counts messages added to outboxes, once for each receiving connection. */
   public void delivered(long copies) {
     delivered.increment((double) copies);
   }
@@ -254,12 +259,12 @@ public final class Metrics implements AutoCloseable {
     Objects.requireNonNull(reconciled.get(reason)).increment();
   }
 
-  /** One question to a standby of the database. */
+  /** Counts a query to a database standby. */
   public void asked(AskedStandby outcome) {
     Objects.requireNonNull(askedStandby.get(outcome)).increment();
   }
 
-  /** One question to the store that files lie in; before {@link #fileStore} none is counted. */
+  /** Counts a call to the blob store. Does nothing before {@link #fileStore} has been called. */
   public void asked(AskedFiles outcome) {
     Counter counter = askedFiles.get(outcome);
     if (counter != null) {
@@ -267,7 +272,7 @@ public final class Metrics implements AutoCloseable {
     }
   }
 
-  /** One question to the remote store, with what had to be asked again. */
+  /** Records a call to the external message store, including its retries. */
   public void asked(AskedRemote question, Duration time) {
     Timer.builder("kodama.remote.store")
         .description("Questions to the remote store")
@@ -276,7 +281,7 @@ public final class Metrics implements AutoCloseable {
         .record(time);
   }
 
-  /** Counts questions to a store of files from now on. */
+  /** Registers the counters for blob store calls. */
   public void fileStore() {
     for (AskedFiles outcome : AskedFiles.values()) {
       askedFiles.put(
@@ -285,7 +290,7 @@ public final class Metrics implements AutoCloseable {
     }
   }
 
-  /** How long ago the database's primary was where its standby is, as this process sees it. */
+  /** Registers the standby's read counters and its replication lag as seen by this process. */
   public <T> void standbyLag(T source, ToDoubleFunction<T> seconds) {
     for (AskedStandby outcome : AskedStandby.values()) {
       askedStandby.put(
@@ -299,7 +304,7 @@ public final class Metrics implements AutoCloseable {
     gauge("kodama.standby.lag.seconds", "How far a standby is behind", source, seconds);
   }
 
-  /** One notification got so far, by the kind of its service. */
+  /** Counts a notification that reached a stage, by the kind of push service. */
   public void push(PushHop hop, Enum<?> kind) {
     push(hop, kind, 1);
   }
@@ -312,17 +317,22 @@ public final class Metrics implements AutoCloseable {
         .increment(notifications);
   }
 
-  /** From the oldest message that a notification tells of to the first attempt to send it. */
+  /** Records the time from a notification's oldest message to the first attempt to send it. */
   public void messageToPush(Duration time) {
     messageToPush.record(positive(time));
   }
 
-  /** From asking whether the reader is a member until the messages were there. */
+  /**
+   * Records the time to load a history page, from the membership check until the messages are read.
+   */
   public void historyPage(Duration time) {
     historyPage.record(time);
   }
 
-  /** Drafts that wait for their receipt in this process, and the age of the oldest in seconds. */
+  /**
+   * Registers the number of drafts waiting for their receipt in this process, and the age of the
+   * oldest in seconds.
+   */
   public <T> void ingestWindow(
       T source, ToDoubleFunction<T> depth, ToDoubleFunction<T> ageSeconds) {
     gauge("kodama.ingest.window.drafts", "Drafts waiting for their receipt", source, depth);
@@ -334,8 +344,8 @@ public final class Metrics implements AutoCloseable {
   }
 
   /**
-   * Drafts that wait to be stored, as far as this process can see, and the age of the oldest in
-   * seconds.
+   * Registers the number of drafts waiting to be stored, as seen by this process, and the age of
+   * the oldest in seconds.
    */
   public <T> void ingestQueue(T source, ToDoubleFunction<T> depth, ToDoubleFunction<T> ageSeconds) {
     gauge(
@@ -351,9 +361,9 @@ public final class Metrics implements AutoCloseable {
   }
 
   /**
-   * Frames waiting in the broker that no worker was given yet, one to some hundred drafts each;
-   * counted for the whole log, whichever process reports it, every few seconds. Not a number while
-   * the broker cannot be asked.
+   * Registers the number of frames in the broker that no worker has received yet. A frame holds one
+   * to a few hundred drafts. The value covers the whole log in every process that reports it and is
+   * refreshed every few seconds. It is NaN while the broker is unreachable.
    */
   public <T> void ingestFrames(T source, ToDoubleFunction<T> waiting) {
     gauge(
@@ -364,8 +374,8 @@ public final class Metrics implements AutoCloseable {
   }
 
   /**
-   * Open connections, all that there have been, bytes waiting in their outboxes, and rooms that
-   * have a connection here.
+   * Registers the open connections, the total connections opened, the bytes in their outboxes, and
+   * the rooms with a local connection.
    */
   public <T> void connections(
       T source,
@@ -385,14 +395,14 @@ public final class Metrics implements AutoCloseable {
     gauge("kodama.gateway.rooms", "Rooms with a connection on this gateway", source, rooms);
   }
 
-  /** Partitions this worker reads at the moment. */
+  /** Registers the number of partitions that this worker currently reads. */
   public <T> void partitions(T source, ToDoubleFunction<T> owned) {
     gauge("kodama.worker.partitions", "Partitions this worker has a reader for", source, owned);
   }
 
   /**
-   * Messages and changes of messages that whoever follows the store for this purpose has not dealt
-   * with yet, in all rooms that concern it; the same in every process that reports it.
+   * Registers a consumer's lag: the unprocessed messages and changes in all of its rooms. Every
+   * process reports the same value.
    */
   public <T> void follower(Enum<?> purpose, T source, ToDoubleFunction<T> left) {
     Gauge.builder("kodama.follower.behind", source, left)
@@ -402,13 +412,13 @@ public final class Metrics implements AutoCloseable {
         .register(registry);
   }
 
-  /** What this process's search index holds, and what that takes on the disk. */
+  /** Registers the message count and disk size of this process's search index. */
   public <T> void searchIndex(T source, ToDoubleFunction<T> messages, ToDoubleFunction<T> bytes) {
     gauge("kodama.search.messages", "Messages in the search index", source, messages);
     gauge("kodama.search.bytes", "Size of the search index on the disk", source, bytes);
   }
 
-  /** For how long the message that is overdue longest has outstayed its time; 0 when none has. */
+  /** Registers how long the most overdue message has been expired, or 0 if none is overdue. */
   public <T> void retention(T source, ToDoubleFunction<T> seconds) {
     gauge(
         "kodama.retention.behind.seconds",
@@ -417,13 +427,16 @@ public final class Metrics implements AutoCloseable {
         seconds);
   }
 
-  /** The disk that this process keeps its data on. */
+  /** Registers the free and total space of this process's data disk. */
   public <T> void disk(T source, ToDoubleFunction<T> freeBytes, ToDoubleFunction<T> totalBytes) {
     gauge("kodama.disk.free.bytes", "Free on the disk of the data folder", source, freeBytes);
     gauge("kodama.disk.total.bytes", "Size of the disk of the data folder", source, totalBytes);
   }
 
-  /** Files of the whole server, their bytes, and how many bytes they may have; 0: any number. */
+  /**
+   * Registers the server-wide file count, their total size and the storage quota, which is 0 for
+   * unlimited.
+   */
   public <T> void files(
       T source,
       ToDoubleFunction<T> number,
@@ -438,12 +451,14 @@ public final class Metrics implements AutoCloseable {
         quotaBytes);
   }
 
-  /** When the newest backup was made, in seconds since 1970; NaN when there is none. */
+  /**
+   * Registers the time of the newest backup in seconds since the epoch, or NaN if there is none.
+   */
   public <T> void backup(T source, ToDoubleFunction<T> madeAt) {
     gauge("kodama.backup.timestamp.seconds", "When the newest backup was made", source, madeAt);
   }
 
-  /** The last moment of the port's certificate, in seconds since 1970. */
+  /** Registers the expiry time of the TLS certificate in seconds since the epoch. */
   public <T> void certificate(T source, ToDoubleFunction<T> endsAt) {
     gauge(
         "kodama.certificate.end.timestamp.seconds",
@@ -452,7 +467,7 @@ public final class Metrics implements AutoCloseable {
         endsAt);
   }
 
-  /** Everything that was counted since this process started. */
+  /** Returns all counters and histograms since this process started. */
   public Reading read() {
     Map<String, Long> reasons = new TreeMap<>();
     refused.forEach(
@@ -478,14 +493,14 @@ public final class Metrics implements AutoCloseable {
         latency(commit));
   }
 
-  /** What a gauge of this name says at the moment; zero where this process has none. */
+  /** Returns the current value of a gauge, or 0 if this process has no such gauge. */
   private double gauge(String name) {
     Gauge gauge = registry.find(name).gauge();
     double value = gauge == null ? 0 : gauge.value();
     return Double.isNaN(value) ? 0 : value;
   }
 
-  /** How things stand in this process at the moment. */
+  /** Returns the current gauge values of this process. */
   public Levels levels() {
     return new Levels(
         (long) gauge(CONNECTIONS),
@@ -501,7 +516,7 @@ public final class Metrics implements AutoCloseable {
     return new Reading.Share(summary.count(), (long) summary.totalAmount());
   }
 
-  /** The registry's buckets count everything up to their bound; ours count only their own. */
+  /** Converts the registry's cumulative buckets to non-cumulative ones. */
   private static Latency latency(Timer timer) {
     NavigableMap<Long, Long> buckets = new TreeMap<>();
     long below = 0;
@@ -515,7 +530,7 @@ public final class Metrics implements AutoCloseable {
     return new Latency(buckets);
   }
 
-  /** The Prometheus text format, version 0.0.4. */
+  /** Returns all metrics in the Prometheus text format, version 0.0.4. */
   public String scrape() {
     return registry.scrape();
   }

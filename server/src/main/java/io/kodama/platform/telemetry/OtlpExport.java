@@ -18,11 +18,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends spans to a collector, in batches and on a thread of its own, as OTLP 1.x in JSON over HTTP.
- * A collector that is slow or away costs spans, and nothing else.
+ * Exports spans to a collector in batches on a dedicated thread, as OTLP 1.x JSON over HTTP. A slow
+ * or unavailable collector causes only dropped spans.
  *
- * <p>OpenTelemetry's own SDK takes a half more time and six times the memory to record a span, as
- * it makes and keeps one of its own for each, and would add 13 libraries.
+ * <p>The OpenTelemetry SDK takes 50% more time and six times the memory to record a span, because
+ * it creates and retains its own object for each, and it would add 13 libraries.
  */
 final class OtlpExport implements SpanExport {
 
@@ -85,7 +85,7 @@ final class OtlpExport implements SpanExport {
     }
   }
 
-  /** Says once that the collector is lost, and once that it is back. */
+  /** Logs once when the collector fails and once when it recovers. */
   private void report(boolean taken, String what) {
     if (taken != reached) {
       reached = taken;
@@ -107,7 +107,7 @@ final class OtlpExport implements SpanExport {
             spans.stream().map(OtlpExport::json).collect(Collectors.joining(",")));
   }
 
-  /** All texts are ours or ids, and hold nothing that JSON would have escaped. */
+  /** Needs no JSON escaping, because all strings are server-defined names or IDs. */
   private static String json(Span span) {
     StringBuilder json = new StringBuilder(300);
     json.append("{\"traceId\":\"").append(Traces.id(span.trace()));
@@ -133,7 +133,7 @@ final class OtlpExport implements SpanExport {
     return instant.getEpochSecond() * 1_000_000_000 + instant.getNano();
   }
 
-  /** Sends what waits, for a moment. */
+  /** Tries briefly to flush the queued spans. */
   @Override
   public void close() {
     closed = true;

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Everything that was counted in one process, or in several together: since it started, or within
- * an interval.
+ * The counters and histograms of one process, or the total of several, since startup or for an
+ * interval.
  *
- * @param refused by reason, in lower case; none left out is zero
- * @param batches how many transactions, with so many drafts in all
- * @param frames how many ingest frames, with so many drafts in all
+ * @param refused the rejections by lowercase reason; absent reasons are zero
+ * @param batches the number of transactions and their total drafts
+ * @param frames the number of ingest frames and their total drafts
  */
 public record Reading(
     long accepted,
@@ -50,12 +50,12 @@ public record Reading(
     refused = Map.copyOf(refused);
   }
 
-  /** So many drafts that went in so many parts. */
+  /** A number of batches and the total drafts in them. */
   public record Share(long parts, long drafts) {
 
     public static final Share NONE = new Share(0, 0);
 
-    /** Drafts in one part; zero when there was none. */
+    /** Returns the mean number of drafts per batch, or 0 if there were none. */
     public double mean() {
       return parts == 0 ? 0 : (double) drafts / parts;
     }
@@ -65,12 +65,12 @@ public record Reading(
     }
   }
 
-  /** Both together, for two processes of one interval. */
+  /** Returns the sum of two processes' values for the same interval. */
   public Reading plus(Reading other) {
     return combine(other, 1);
   }
 
-  /** What came since an earlier reading of the same process. */
+  /** Returns the difference from an earlier snapshot of the same process. */
   public Reading since(Reading earlier) {
     return combine(earlier, -1);
   }
@@ -100,7 +100,7 @@ public record Reading(
     return sign > 0 ? one.plus(other) : one.since(other);
   }
 
-  /** The name of a reason, as it stands in the metrics. */
+  /** Returns the tag value of a reason. */
   static String reason(RefusedFor reason) {
     return reason.name().toLowerCase(Locale.ROOT);
   }

@@ -5,10 +5,10 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * One step of one message.
+ * A trace span: one step in the processing of a message.
  *
- * @param parent 0 for the message itself
- * @param room empty but for the message itself, as is {@code seq}
+ * @param parent 0 for the root span
+ * @param room set only on the root span, like {@code seq}
  */
 record Span(
     UUID trace,
@@ -22,7 +22,7 @@ record Span(
 
   static Span below(UUID trace, long parent, String name, Instant from, Instant until) {
     long id = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-    // Clocks of two nodes may differ by more than a step takes.
+    // The clock skew between two nodes may exceed the duration of a step.
     return new Span(trace, id, parent, name, from, until.isBefore(from) ? from : until, "", 0);
   }
 }

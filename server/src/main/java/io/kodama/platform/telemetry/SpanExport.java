@@ -1,11 +1,11 @@
 package io.kodama.platform.telemetry;
 
-/** Where spans go. */
+/** The destination of spans. */
 interface SpanExport extends AutoCloseable {
 
   SpanExport NONE = span -> {};
 
-  /** Any thread; never blocks. */
+  /** Queues a span. Thread-safe; never blocks. */
   void take(Span span);
 
   @Override

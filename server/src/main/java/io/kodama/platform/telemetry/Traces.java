@@ -5,18 +5,18 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * Follows some messages from their sender to their readers, through every process they meet.
+ * Traces a sample of messages from sender to recipients, across all processes.
  *
- * <p>A message is a trace, and its {@code client_id}, which every step knows, is the trace's id. So
- * nothing has to travel with a message for this, all processes choose the same ones (by the random
- * part of the id, as W3C Trace Context and OpenTelemetry's consistent sampling do), and whoever has
- * a {@code client_id} from a log or a complaint has the trace.
+ * <p>Each message is one trace, and its {@code client_id}, which every step knows, is the trace ID.
+ * No trace context has to be propagated. All processes sample the same messages, by the random part
+ * of the ID as in W3C Trace Context and OpenTelemetry's consistent sampling. A {@code client_id}
+ * from a log or a bug report is enough to find the trace.
  *
- * <p>Any thread; never blocks. A message that is not followed costs one comparison, and no memory.
+ * <p>Thread-safe; never blocks. An unsampled message costs one comparison and no allocation.
  */
 public final class Traces implements AutoCloseable {
 
-  /** A trace's random part, 56 bits. */
+  /** The mask for the 56 random bits of a trace ID. */
   private static final long RANDOM = (1L << 56) - 1;
 
   private final long from;
@@ -27,36 +27,37 @@ public final class Traces implements AutoCloseable {
     this.export = export;
   }
 
-  /** What the trace of a message is called, for a log line about it. */
+  /** Returns a message's trace ID, for use in log lines. */
   public static String id(UUID message) {
     return message.toString().replace("-", "");
   }
 
-  /** Follows none. */
+  /** Returns a tracer that samples nothing. */
   public static Traces off() {
     return new Traces(RANDOM + 1, SpanExport.NONE);
   }
 
   /**
-   * Follows one message in so many.
+   * Returns a tracer that samples one in the given number of messages.
    *
-   * @param export takes what there is to tell, and is closed with this
+   * @param export receives the spans and is closed with the tracer
    */
   static Traces oneIn(int messages, SpanExport export) {
     return new Traces(RANDOM + 1 - (RANDOM + 1) / messages, export);
   }
 
   /**
-   * Follows one message in so many, and tells a collector that speaks OTLP over HTTP.
+   * Returns a tracer that samples one in the given number of messages and exports to an OTLP/HTTP
+   * collector.
    *
    * @param endpoint such as {@code http://localhost:4318}
-   * @param server names this process
+   * @param server the name of this process
    */
   public static Traces oneIn(int messages, String endpoint, String server) {
     return oneIn(messages, new OtlpExport(endpoint, server));
   }
 
-  /** The message is kept, and its sender is about to be told so. */
+  /** Records that a message is durable and about to be acked. */
   public void acked(UUID message, Instant acceptedAt) {
     if (follows(message)) {
       tell(message, "ack", acceptedAt, Instant.now());
@@ -64,10 +65,10 @@ public final class Traces implements AutoCloseable {
   }
 
   /**
-   * A worker stored the message.
+   * Records that a worker stored a message.
    *
-   * @param began when it began to, by {@link System#nanoTime}
-   * @param room and {@code seq}, where the message stands now
+   * @param began the start of the commit, from {@link System#nanoTime}
+   * @param room the message's room; {@code seq} is its position there
    */
   public void committed(
       UUID message, Instant acceptedAt, Instant committedAt, long began, Object room, long seq) {
@@ -81,7 +82,7 @@ public final class Traces implements AutoCloseable {
     }
   }
 
-  /** A gateway has the message in order and hands it to its readers. */
+  /** Records that a gateway has ordered a message and is delivering it to its recipients. */
   public void delivered(UUID message, Instant committedAt) {
     if (follows(message)) {
       tell(message, "deliver", committedAt, Instant.now());
@@ -96,7 +97,7 @@ public final class Traces implements AutoCloseable {
     export.take(Span.below(message, root(message), name, since, until));
   }
 
-  /** All steps hang below the message itself, which any of them may have to name first. */
+  /** Derives the root span's ID from the message, because any child span may be exported first. */
   private static long root(UUID message) {
     return message.getLeastSignificantBits();
   }

@@ -1,6 +1,6 @@
 /**
- * Measures. {@link io.kodama.telemetry.Metrics} is the one place that names a metric; steps and
- * adapters call its methods and know nothing of how it is kept.
+ * Metrics and tracing. {@link io.kodama.telemetry.Metrics} is the only class that names metrics.
+ * Other code calls its methods and does not depend on how they are stored.
  */
 @NullMarked
 package io.kodama.platform.telemetry;

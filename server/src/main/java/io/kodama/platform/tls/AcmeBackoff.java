@@ -33,10 +33,12 @@ final class AcmeBackoff {
 
   private static final int MAX_DOUBLINGS = 6;
 
-  /** After an order that was interrupted or did not reach the authority. */
+  /** The delay after an order that was interrupted or did not reach the authority. */
   private static final Duration SHORT_DELAY = Duration.ofMinutes(1);
 
   /**
+   * The recorded backoff.
+   *
    * @param failures consecutive orders that reached the authority and failed
    * @param cause the latest failure other than a rate limit or a network error; may be empty
    * @param lastError the latest failure of any kind

@@ -43,8 +43,10 @@ public final class AcmeCertificate implements AutoCloseable {
   private Instant issuedAt = Instant.MIN;
 
   /**
+   * Opens the port for challenges.
+   *
    * @param files where the certificate is stored
-   * @throws StartFailure if the port for challenges cannot be opened
+   * @throws StartFailure if the port cannot be opened
    */
   public AcmeCertificate(
       AcmeConfig config, HttpConfig.Tls files, int httpsPort, InstantSource clock)

@@ -46,7 +46,7 @@ final class AcmeClient {
   /**
    * The period in which the authority wants a certificate renewed.
    *
-   * @param retryAfter when to ask again
+   * @param retryAfter when to poll again
    */
   record RenewalWindow(Instant start, Instant end, Optional<Instant> retryAfter) {}
 

@@ -10,15 +10,17 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.util.List;
 
-/** Who vouches for the certificates of others, where a setting names them. */
+/** Loads the trusted CA certificates that a setting specifies. */
 public final class Authorities {
 
   private Authorities() {}
 
   /**
-   * @param setting its key, with which a problem begins
-   * @param value PEM, or the path of such a file
-   * @throws ConfigException when there is none in it, or it cannot be read
+   * Reads the certificates.
+   *
+   * @param setting the setting's key, which prefixes error messages
+   * @param value PEM text or the path of a PEM file
+   * @throws ConfigException if it cannot be read or contains no certificate
    */
   public static List<Certificate> read(String setting, String value) {
     byte[] pem =

@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the two files of a certificate held at one moment.
+ * A snapshot of the contents of a certificate file and its key file.
  *
- * @param files where they are
+ * @param files their paths
  */
 record CertificateFiles(HttpConfig.Tls files, String certificate, String key) {
 
@@ -19,7 +19,9 @@ record CertificateFiles(HttpConfig.Tls files, String certificate, String key) {
   static final String KEY = "http.tls-key";
 
   /**
-   * @throws ConfigException naming each that cannot be read
+   * Reads both files.
+   *
+   * @throws ConfigException listing each file that cannot be read
    */
   static CertificateFiles read(HttpConfig.Tls files) {
     List<String> problems = new ArrayList<>();
@@ -40,7 +42,7 @@ record CertificateFiles(HttpConfig.Tls files, String certificate, String key) {
     }
   }
 
-  /** Without what is in them. */
+  /** Omits the file contents. */
   @Override
   public String toString() {
     return "CertificateFiles[" + files + "]";

@@ -13,11 +13,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps what the port shows the same as what the files hold, and says in the log when that ends
- * soon. A renewal that cannot be used leaves the old certificate in place. Files are compared by
- * what is in them, so that links, copies and mounted secrets are all the same.
+ * Reloads the TLS certificate when its files change, and logs a warning when it is about to expire.
+ * If the new files are unusable, the old certificate stays in use. Files are compared by content,
+ * so links, copies and mounted secrets all work the same way.
  *
- * <p>Thread-safe; {@link #start} makes a virtual thread.
+ * <p>Thread-safe. {@link #start} starts a virtual thread.
  */
 public final class CertificateRenewal implements AutoCloseable {
 
@@ -35,14 +35,19 @@ public final class CertificateRenewal implements AutoCloseable {
   private ServerCertificate certificate;
   private Instant warned = Instant.MIN;
 
-  /** What was wrong at the last look, so that it is told once, and not while files are written. */
+  /**
+   * The problems found by the last check, kept so that they are logged once and not while the files
+   * are being written.
+   */
   private List<String> wrong = List.of();
 
   private boolean told;
   private volatile @Nullable Thread thread;
 
   /**
-   * @throws ConfigException when there is nothing to begin with
+   * Loads the initial certificate.
+   *
+   * @throws ConfigException if it is missing or unusable
    */
   public CertificateRenewal(HttpConfig.Tls files, InstantSource clock) {
     this.files = files;
@@ -53,12 +58,12 @@ public final class CertificateRenewal implements AutoCloseable {
     warn();
   }
 
-  /** For the port; changes by itself. */
+  /** Returns a key manager that always serves the current certificate. */
   public X509KeyManager keys() {
     return current;
   }
 
-  /** The last moment of the certificate that is in use. */
+  /** Returns the expiry time of the certificate in use. */
   public synchronized Instant end() {
     return certificate.end();
   }
@@ -68,7 +73,7 @@ public final class CertificateRenewal implements AutoCloseable {
     return certificate.overdueAt();
   }
 
-  /** Begins to look at the files. */
+  /** Starts polling the files. */
   public void start() {
     thread = Thread.ofVirtual().name("certificate").start(this::run);
   }
@@ -93,8 +98,8 @@ public final class CertificateRenewal implements AutoCloseable {
   }
 
   /**
-   * Takes over what is new. What is wrong is said when it was the same at the look before: a
-   * renewal writes one file after the other.
+   * Loads changed files. Logs a problem only if the previous check found the same one, because a
+   * renewal writes the two files one after the other.
    */
   synchronized void look() {
     List<String> before = wrong;
@@ -105,7 +110,7 @@ public final class CertificateRenewal implements AutoCloseable {
     warn();
   }
 
-  /** Takes over what is new, for somebody who asked for it and wants to hear of it now. */
+  /** Loads changed files on request and logs the result immediately. */
   public synchronized void reload() {
     take();
     if (!wrong.isEmpty()) {

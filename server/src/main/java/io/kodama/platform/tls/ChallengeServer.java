@@ -13,8 +13,8 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The plain port, where an authority looks whether the name is ours. Everybody else is led to the
- * port that speaks TLS: people leave out the {@code https://}.
+ * Serves ACME HTTP-01 challenges on the plain HTTP port. Redirects all other requests to the HTTPS
+ * port, because users often omit {@code https://}.
  */
 final class ChallengeServer implements AutoCloseable {
 

@@ -13,17 +13,19 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows each new connection the certificate of the moment; those that stand are not touched. Any
- * thread.
+ * A key manager that presents the current certificate to each new connection. Existing connections
+ * are not affected. Thread-safe.
  *
- * <p>A handshake asks for a name first, then for the certificate and the key of that name. So that
- * one which is under way during a change gets both of the same, the name says which was meant, and
- * the one before stays at hand.
+ * <p>A handshake first chooses an alias and then requests the certificate and key for that alias.
+ * Each certificate has its own alias and the previous one is retained, so a handshake that overlaps
+ * a reload still gets a matching pair.
  */
 final class CurrentCertificate extends X509ExtendedKeyManager {
 
   /**
-   * @param name changes with each certificate
+   * A certificate's key manager.
+   *
+   * @param name the alias, which is unique to each certificate
    */
   private record Shown(String name, X509ExtendedKeyManager keys) {}
 
@@ -98,7 +100,7 @@ final class CurrentCertificate extends X509ExtendedKeyManager {
     return shown.now().keys().getServerAliases(keyType, issuers);
   }
 
-  /** A server shows none to others. */
+  /** This key manager has no client certificates. */
   @Override
   public String @Nullable [] getClientAliases(String keyType, Principal @Nullable [] issuers) {
     return null;

@@ -6,9 +6,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * One part of a file in PEM (RFC 7468); what stands between the parts is a comment.
+ * One block of a PEM file (RFC 7468). Text between blocks is ignored.
  *
- * @param label {@code CERTIFICATE}, {@code PRIVATE KEY} and the like
+ * @param label for example {@code CERTIFICATE} or {@code PRIVATE KEY}
  * @param encrypted whether a password is needed to read it
  */
 record Pem(String label, String base64, boolean encrypted) {
@@ -16,10 +16,10 @@ record Pem(String label, String base64, boolean encrypted) {
   private static final Pattern PART =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
 
-  /** Of older programs: {@code Proc-Type: 4,ENCRYPTED}. */
+  /** A legacy header such as {@code Proc-Type: 4,ENCRYPTED}. */
   private static final Pattern HEADER = Pattern.compile("(?m)^[A-Za-z-]+:.*$");
 
-  /** All parts of a file. */
+  /** Returns all blocks of a file. */
   static List<Pem> parts(String file) {
     return PART.matcher(file).results().map(Pem::of).toList();
   }
@@ -31,7 +31,9 @@ record Pem(String label, String base64, boolean encrypted) {
   }
 
   /**
-   * @throws IllegalArgumentException when it is damaged
+   * Returns the decoded content.
+   *
+   * @throws IllegalArgumentException if the Base64 is malformed
    */
   byte[] content() {
     return Base64.getDecoder().decode(base64);
@@ -45,7 +47,7 @@ record Pem(String label, String base64, boolean encrypted) {
     return label.endsWith("PRIVATE KEY");
   }
 
-  /** Without the content, which may be a key. */
+  /** Omits the content, which may be a key. */
   @Override
   public String toString() {
     return "Pem[" + label + "]";

@@ -13,7 +13,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Private keys of certificates, in the three forms in which programs write them. */
+/** Parses private keys in the PKCS #8, PKCS #1 and SEC 1 formats. */
 final class PrivateKeys {
 
   private static final byte[] ANY = {1, 2, 3};
@@ -25,9 +25,9 @@ final class PrivateKeys {
   private PrivateKeys() {}
 
   /**
-   * The key of a certificate; empty when it is the key of another one.
+   * Returns the private key for a certificate's public key, or empty if they do not match.
    *
-   * @throws GeneralSecurityException when this Java runtime cannot use such keys
+   * @throws GeneralSecurityException if this Java runtime does not support the key type
    */
   static Optional<PrivateKey> of(Pem part, PublicKey certified) throws GeneralSecurityException {
     byte[] pkcs8 =
@@ -59,8 +59,8 @@ final class PrivateKeys {
   }
 
   /**
-   * PKCS #8 around a key in the older form of its kind (PKCS #1, SEC 1), which does not always say
-   * what kind that is; its certificate does (RFC 5208, section 5; RFC 5280, section 4.1).
+   * Wraps a legacy key (PKCS #1 or SEC 1) in PKCS #8. The legacy formats do not always identify the
+   * algorithm, so it is taken from the certificate (RFC 5208, section 5; RFC 5280, section 4.1).
    */
   private static byte[] wrapped(byte[] key, PublicKey certified) {
     byte[] info = certified.getEncoded();
@@ -77,7 +77,7 @@ final class PrivateKeys {
     }
     ByteArrayOutputStream whole = new ByteArrayOutputStream();
     whole.write(tag);
-    int length = content.size(); // no key is longer than two bytes can say
+    int length = content.size(); // two length bytes are enough for any key
     if (length >= 0x100) {
       whole.write(0x82);
       whole.write(length >> 8);
@@ -89,7 +89,7 @@ final class PrivateKeys {
     return whole.toByteArray();
   }
 
-  /** Where the content of the element at a position begins. */
+  /** Returns the offset of the content of the DER element at a position. */
   private static int contentOf(byte[] der, int position) {
     int length = der[position + 1];
     return position + 2 + (length < 0 ? length & 0x7F : 0);

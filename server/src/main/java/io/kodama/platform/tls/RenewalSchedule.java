@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when one certificate is renewed: in the window that the authority suggests (ARI, RFC
- * 9773), or without one when a third of its lifetime is left. Not thread-safe.
+ * Decides when to renew a certificate: in the window that the authority suggests (ARI, RFC 9773),
+ * or otherwise when a third of its lifetime is left. Not thread-safe.
  */
 final class RenewalSchedule {
 

@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A certificate with its key.
+ * A certificate chain and its private key.
  *
- * @param chain the server's own first, then those that vouch for it
+ * @param chain the server's certificate first, followed by its issuers
  */
 public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
 
@@ -34,9 +34,9 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
   }
 
   /**
-   * Reads and checks both files.
+   * Reads and validates both files.
    *
-   * @throws ConfigException naming the setting, the file and what is wrong with it
+   * @throws ConfigException with the setting, the file and the problem
    */
   public static ServerCertificate read(HttpConfig.Tls files) {
     return of(CertificateFiles.read(files));
@@ -123,12 +123,15 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
     }
   }
 
-  /** The last moment at which clients accept it. */
+  /** Returns the time at which the certificate expires. */
   public Instant end() {
     return chain.getFirst().getNotAfter().toInstant();
   }
 
-  /** What whoever runs the server should know of its time; empty when all is well. */
+  /**
+   * Returns a warning for the operator if the certificate has expired, is not yet valid or is
+   * overdue for renewal.
+   */
   public Optional<String> warning(Instant now) {
     Instant begin = chain.getFirst().getNotBefore().toInstant();
     String day = end().atZone(ZoneOffset.UTC).toLocalDate().toString();
@@ -146,7 +149,7 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
         : Optional.empty();
   }
 
-  /** Without the key. */
+  /** Omits the key. */
   @Override
   public String toString() {
     return "ServerCertificate[" + chain.getFirst().getSubjectX500Principal() + "]";

@@ -1,6 +1,6 @@
 /**
- * The certificate that the port shows: read and checked before anything starts, and read again when
- * it is renewed, while connections go on.
+ * The server's TLS certificate. It is loaded and validated before startup, and reloaded after a
+ * renewal without interrupting connections.
  */
 @NullMarked
 package io.kodama.platform.tls;

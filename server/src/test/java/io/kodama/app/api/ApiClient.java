@@ -16,7 +16,9 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Calls the API of one server, and holds each exchange to its description. Thread-safe. */
+/**
+ * Calls a server's API and validates each exchange against the OpenAPI description. Thread-safe.
+ */
 public final class ApiClient {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -35,21 +37,21 @@ public final class ApiClient {
     return base;
   }
 
-  /** A call under {@code /api/v1} of somebody with a token. */
+  /** Sends a request under {@code /api/v1} with a bearer token. */
   public Reply call(@Nullable String token, String method, String path) {
     return call(token, method, path, null);
   }
 
   /**
-   * The same with a body.
+   * Sends a request with a body.
    *
-   * @param body text and bytes go as they are, anything else as JSON
+   * @param body strings and bytes are sent unchanged, anything else as JSON
    */
   public Reply call(@Nullable String token, String method, String path, @Nullable Object body) {
     return exchange(method, Api.BASE + path, body, authorization(token));
   }
 
-  /** A call with headers of its own, under the root. */
+  /** Sends a request with custom headers, relative to the server's root. */
   public Reply exchange(
       String method, String target, @Nullable Object body, Map<String, String> headers) {
     byte[] sent = bytes(body);
@@ -72,7 +74,7 @@ public final class ApiClient {
     }
   }
 
-  /** The status of a download, without fetching it. */
+  /** Returns the status of a download without fetching it. */
   public int status(String target, Map<String, String> headers) {
     StringBuilder request = new StringBuilder("HEAD " + target + " HTTP/1.1\r\nHost: kodama\r\n");
     headers.forEach((name, value) -> request.append(name + ": " + value + "\r\n"));
@@ -81,7 +83,7 @@ public final class ApiClient {
     }
   }
 
-  /** The headers with which an API key acts for a user. */
+  /** Returns the headers with which an API key acts for a user. */
   public static Map<String, String> onBehalfOf(String key, Person user) {
     return Map.of("Authorization", "Bearer " + key, "Kodama-User", user.id());
   }

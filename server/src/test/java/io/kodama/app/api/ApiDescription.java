@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds each exchange of the tests to {@code docs/openapi.yaml}: what was answered has a status and
- * a form that are described, and what was granted was asked for as described.
+ * Validates each test exchange against {@code docs/openapi.yaml}: the response must have a
+ * documented status and schema, and a successful request must match its description.
  */
 public final class ApiDescription {
 
@@ -36,7 +36,7 @@ public final class ApiDescription {
   /**
    * An operation of the description.
    *
-   * @param path as a request has it, parameters in braces
+   * @param path the request path, with parameters in braces
    */
   public record Operation(String method, String path, String pointer, Pattern form) {
 
@@ -73,14 +73,14 @@ public final class ApiDescription {
     return List.copyOf(operations);
   }
 
-  /** The statuses that an operation may have. */
+  /** Returns the documented statuses of an operation. */
   List<String> statuses(Operation operation) {
     List<String> statuses = new ArrayList<>();
     answers.at(operation.pointer() + "/responses").fieldNames().forEachRemaining(statuses::add);
     return statuses;
   }
 
-  /** The body of its first example; null when it takes none. */
+  /** Returns the body of the operation's first example, or null if it has none. */
   @Nullable String exampleOfBody(Operation operation) {
     JsonNode examples =
         requests.at(operation.pointer() + "/requestBody/content/application~1json/examples");
@@ -93,7 +93,10 @@ public final class ApiDescription {
     return !answers.at(operation.pointer() + "/requestBody").isMissingNode();
   }
 
-  /** The security schemes that open an operation; empty for one that is open to all. */
+  /**
+   * Returns the security schemes that an operation accepts, or an empty list for a public
+   * operation.
+   */
   public List<String> schemes(Operation operation) {
     JsonNode own = answers.at(operation.pointer() + "/security");
     JsonNode schemes = own.isMissingNode() ? answers.at("/security") : own;
@@ -107,7 +110,7 @@ public final class ApiDescription {
     return names;
   }
 
-  /** Throws when an exchange is not as described. */
+  /** Throws if an exchange does not match the description. */
   void check(String method, String target, byte @Nullable [] body, Reply reply) {
     String path = target.split("\\?", 2)[0];
     String what = method + " " + target + " → " + reply.status() + " " + reply.body();
@@ -158,7 +161,7 @@ public final class ApiDescription {
     }
     assertThat(body).as(what).isNotNull();
     if (!described.get("content").has("application/json")) {
-      return; // a file
+      return; // a binary body
     }
     JsonNode schema = described.get("content").get("application/json").get("schema");
     try {

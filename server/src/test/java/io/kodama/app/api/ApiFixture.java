@@ -136,22 +136,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The API with all that is behind it: a real PostgreSQL, the worker, and the adapters of a single
- * process. One for the whole run of the JVM; whoever needs other settings serves it once more, on
- * another port. Thread-safe.
+ * The API with its backend: a real PostgreSQL, the worker and the single-process adapters. One
+ * instance is shared by the whole JVM. A test that needs other settings serves it again on another
+ * port. Thread-safe.
  */
 public final class ApiFixture {
 
-  /** The API key given by configuration; an operator may make up anything. */
+  /** The API key from the configuration, which may be any string. */
   public static final String CONFIGURED_KEY = "made.up.by-an-operator";
 
-  /** Of everybody who has one; the one in the description's examples. */
+  /** The password of all users that have one. It matches the examples in the API description. */
   public static final String PASSWORD = "correct horse battery";
 
   /** A timeout that only a hanging test reaches. */
   public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  /** The addresses that bots may have. */
+  /** The addresses at which bots may be called. */
   public static final Reach LOOPBACK = new Reach(List.of(Network.parse("127.0.0.1")));
 
   private static final InstantSource CLOCK = InstantSource.system();
@@ -296,24 +296,24 @@ public final class ApiFixture {
     public Duration linger = TIMEOUT;
   }
 
-  /** Serves the same system with changed options, on a port of its own. */
+  /** Serves the same backend with changed options on a separate port. */
   public ApiClient serveWith(Consumer<Options> change) {
     Options options = new Options();
     change.accept(options);
     return serve(api(options));
   }
 
-  /** The same system with other settings, on a port of its own. */
+  /** Serves the same backend with other settings on a separate port. */
   public ApiClient serve(ApiSettings settings) {
     return serve(settings, ingest);
   }
 
-  /** The same with another ingest log. */
+  /** Serves the backend with other settings and another ingest log. */
   public ApiClient serve(ApiSettings settings, IngestLog log) {
     return serve(settings, _ -> log, TIMEOUT);
   }
 
-  /** The same with something in place of the ingest log, and less patience with the store. */
+  /** Serves the backend with a decorated ingest log and another maximum queue delay. */
   public ApiClient serve(
       ApiSettings settings, UnaryOperator<IngestLog> front, Duration maxQueueDelay) {
     // Rate limits do not refill while a test runs: their clock advances a microsecond per reading.
@@ -327,7 +327,9 @@ public final class ApiFixture {
         });
   }
 
-  /** The same where files say what holds for everybody, and where people can sign in besides. */
+  /**
+   * Serves the backend with settings that are fixed by configuration, and with identity providers.
+   */
   public ApiClient serve(TeamChoices fixed, ProviderConfig... providers) {
     return serveWith(
         options -> {
@@ -336,7 +338,7 @@ public final class ApiFixture {
         });
   }
 
-  /** The same with files elsewhere. */
+  /** Serves the backend with another blob store. */
   public ApiClient serve(FileVault elsewhere) {
     return serveWith(options -> options.vault = elsewhere);
   }
@@ -511,17 +513,17 @@ public final class ApiFixture {
         store, figures, links, Optional.of(new FilePorts.Kept(place, receiver, uploads)));
   }
 
-  /** How many files somebody has here. */
+  /** Returns the number of files that a user has uploaded. */
   public long filesSentBy(Person person) {
     return new FileFigureStore(database).ofPerson(person.userId()).files();
   }
 
-  /** Every call that the API has. */
+  /** Returns all endpoints of the API. */
   List<Endpoint> endpoints() {
     return api(new Options()).endpoints();
   }
 
-  /** Sends the letters that wait; the caller closes it. */
+  /** Starts a mailer for the queued email. The caller must close it. */
   public Mailer mailer(Carrier carrier, InstantSource clock) {
     Mailer mailer = email.mailer(carrier, clock);
     mailer.start();
@@ -552,7 +554,7 @@ public final class ApiFixture {
     return description;
   }
 
-  /** The server's administrator. */
+  /** Returns the server's administrator. */
   public Person admin() {
     return admin;
   }
@@ -561,7 +563,7 @@ public final class ApiFixture {
     return people(1).getFirst();
   }
 
-  /** New users who cannot sign in with a password, which is what makes them cheap. */
+  /** Creates users without passwords, which is fast. */
   public List<Person> people(int count) {
     List<User> made =
         users.createAll(
@@ -586,7 +588,7 @@ public final class ApiFixture {
         .toList();
   }
 
-  /** A user who can sign in with {@link #PASSWORD}, and has done so. */
+  /** Registers and signs in a user with {@link #PASSWORD}. */
   public Person registered() {
     String name = newName();
     if (accounts.register(name, name, PASSWORD, Origin.HERE)
@@ -596,12 +598,12 @@ public final class ApiFixture {
     throw new AssertionError(name);
   }
 
-  /** Tokens of a server with other keys. */
+  /** Returns a token issuer with different signing keys. */
   public AccessTokens foreignTokens() {
     return new AccessTokens(SigningKeys.ephemeral(), revocations, CLOCK);
   }
 
-  /** A token that was good until its user signed out. */
+  /** Returns an access token that has been revoked. */
   String revokedToken() {
     Person person = registered();
     assertThat(person.delete("/auth/sign-ins").status()).isEqualTo(204);
@@ -612,7 +614,7 @@ public final class ApiFixture {
     return person.token();
   }
 
-  /** An API key that was good until it was revoked. */
+  /** Returns an API key that has been revoked. */
   String revokedApiKey() {
     String name = "revoked-" + newName();
     if (!(apiKeys.create(name) instanceof ApiKeys.Creation.Created(String key))) {
@@ -622,17 +624,17 @@ public final class ApiFixture {
     return key;
   }
 
-  /** A user name that nobody has. */
+  /** Returns an unused username. */
   public String newName() {
     return "user" + names.incrementAndGet();
   }
 
-  /** A group that the first owns. */
+  /** Creates a group that the first user owns. */
   public RoomId group(Person owner, Person... others) {
     return room(RoomType.GROUP, "group", owner, others);
   }
 
-  /** A channel that the first owns. */
+  /** Creates a channel that the first user owns. */
   public RoomId channel(String name, Person owner, Person... others) {
     return room(RoomType.CHANNEL, name, owner, others);
   }
@@ -650,7 +652,7 @@ public final class ApiFixture {
     return id;
   }
 
-  /** Has somebody say so many things, one after the other: {@code m1}, {@code m2} … */
+  /** Sends the messages {@code m1}, {@code m2} and so on, in order. */
   public static void say(Person sender, RoomId room, int count) {
     for (int i = 1; i <= count; i++) {
       Reply reply = sender.post("/rooms/" + room + "/messages", message("m" + i));
@@ -660,7 +662,7 @@ public final class ApiFixture {
     }
   }
 
-  /** A message that was never sent before. */
+  /** Returns a message body with a new client ID. */
   public static Map<String, Object> message(String content) {
     return Map.of("client_id", UUID.randomUUID().toString(), "content", content);
   }
@@ -669,7 +671,7 @@ public final class ApiFixture {
     return CLOCK.instant();
   }
 
-  /** A new API key with these rights. */
+  /** Creates an API key with these permissions. */
   public String apiKey(String name, Right... rights) {
     if (apiKeys.create(name, Set.of(rights)) instanceof ApiKeys.Creation.Created(String key)) {
       return key;
@@ -677,7 +679,7 @@ public final class ApiFixture {
     throw new AssertionError(name);
   }
 
-  /** A new bot with these rights. */
+  /** Creates a bot with these permissions. */
   public Person newBot(String... rights) {
     String name = newName();
     Reply bot =
@@ -688,7 +690,7 @@ public final class ApiFixture {
     return new Person(client, id, name, bot.text("token"));
   }
 
-  /** The same user with a token of 30 days that an administrator or an API key requested. */
+  /** Returns the same user with a 30-day token that an administrator or an API key issued. */
   public Person withTokenFrom(String issuer, Person user) {
     Map<String, Object> body = Map.of("user_ids", List.of(user.id()), "expires_in", 30 * 86_400);
     Reply reply = client.call(issuer, "POST", "/admin/tokens", body);

@@ -34,15 +34,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Who may make which call, as tables: a call in each row, who makes it in each column, the status
- * in the cell. Every call that {@code docs/openapi.yaml} describes must have a row: one with a room
- * in its path in each of the tables of rooms, any other in {@link AuthorisationTables#ELSEWHERE}.
- * That no call is open to whoever has no good token is checked for each, without a row. API keys,
- * bots and MCP tokens are checked against each operation's {@code x-permission}.
+ * Checks authorization with tables: each row is an operation, each column a caller and each cell
+ * the expected status. Every operation in {@code docs/openapi.yaml} must have a row: in each room
+ * table if its path has a room, and otherwise in {@link AuthorisationTables#ELSEWHERE}. Every
+ * operation is also checked, without a row, to reject invalid tokens. API keys, bots and MCP tokens
+ * are checked against each operation's {@code x-permission}.
  */
 public class AuthorisationIT {
 
-  /** Everybody in the tables; {@code SITE} administers the server and is not in the room. */
+  /** The callers in the tables. {@code SITE} is a server administrator who is not in the room. */
   private enum Who {
     OWNER,
     ADMIN,
@@ -103,7 +103,9 @@ public class AuthorisationIT {
     }
   }
 
-  /** Everything about the request is good but the token; the room and the rest are the caller's. */
+  /**
+   * Each request is valid except for its token. The room and other resources belong to the caller.
+   */
   @TestFactory
   Stream<DynamicTest> shouldOpenNothingWithoutAGoodToken() {
     Person owner = person(Who.OWNER);
@@ -144,9 +146,9 @@ public class AuthorisationIT {
   }
 
   /**
-   * A caller with limited rights.
+   * A caller with limited permissions.
    *
-   * @param bot the bot that it is or acts for; null for an API key that acts for a person
+   * @param bot the bot that it is or acts for; null for an API key that acts for a human user
    * @param granted the values of {@code x-permission} that it may call
    */
   private record Limited(
@@ -309,7 +311,7 @@ public class AuthorisationIT {
             person(Who.STRANGER).token(),
             api.admin().token(),
             ApiFixture.CONFIGURED_KEY);
-    // Who may end something comes last: what the others could end, they would have ended.
+    // The caller that may delete the resource goes last, so that it still exists for the others.
     int first = operation.path().startsWith(Api.BASE + "/admin/") ? 0 : 1;
     int[] statuses = new int[tokens.size()];
     for (int turn = 0; turn < tokens.size(); turn++) {
@@ -319,13 +321,15 @@ public class AuthorisationIT {
     return statuses;
   }
 
-  /** A call as its first example has it, with ids that exist. */
+  /** Calls an operation with its first example, using existing IDs. */
   private Reply call(
       Operation operation, Person user, RoomId room, String signIn, @Nullable String token) {
     return call(operation, user, room, signIn, ApiClient.authorization(token), true);
   }
 
   /**
+   * Calls an operation.
+   *
    * @param validBody false to send a body that is rejected once the permission is granted
    */
   private Reply call(
@@ -372,7 +376,7 @@ public class AuthorisationIT {
         operation.method(), path, validBody || body == null ? body : "{", headers);
   }
 
-  /** One of the user's: its code, or its id for who ends it. */
+  /** Creates an invitation and returns its code, or its ID for a deletion. */
   private static String invite(Operation operation, Person user) {
     if (!operation.path().contains("{invite}")) {
       return "";
@@ -381,7 +385,7 @@ public class AuthorisationIT {
     return made.text(operation.method().equals("DELETE") ? "invite_id" : "code");
   }
 
-  /** The id of a new message in the user's room. */
+  /** Returns the ID of a new message in the user's room. */
   private String message(Operation operation, RoomId room) {
     return operation.path().contains("{message_id}") ? said(room).messageId().toString() : "";
   }
@@ -453,7 +457,7 @@ public class AuthorisationIT {
     assertThat(actual).containsExactly(expected);
   }
 
-  /** A new message, which the member wrote. */
+  /** Appends a message from the member. */
   private Message said(RoomId room) {
     Draft draft =
         new Draft(

@@ -4,9 +4,9 @@ package io.kodama.app.api;
 final class AuthorisationTables {
 
   /**
-   * Calls that are about no room. The columns: somebody, whose own is what the path names; another
-   * user; an administrator; an application with its key. The body is that of the call's first
-   * example in the description, with ids that exist.
+   * Operations without a room. The columns are the owner of the resource in the path, another user,
+   * an administrator, and an application with its API key. The body is the operation's first
+   * example in the description, with existing IDs.
    */
   static final String ELSEWHERE =
       """
@@ -181,7 +181,10 @@ final class AuthorisationTables {
       PUT     /notifications             | 204 204 204 404 404 404
       """;
 
-  /** A channel is a group that anyone may look at and join, and that its admins pin for. */
+  /**
+   * A channel is like a group, except that any user may view and join it and only admins may pin
+   * messages.
+   */
   static final String CHANNEL =
       GROUP
           .replace(
@@ -193,7 +196,7 @@ final class AuthorisationTables {
           .replace(
               "/pin        | 204 204 204 404 404 404", "/pin        | 204 204 403 404 404 404");
 
-  /** Nobody owns a direct room: all who are in it are the MEMBER here and its other one. */
+  /** A direct room has no owner. Its only members are MEMBER and the other user. */
   static final String DIRECT =
       """
       GET     /                          | 404 404 200 404 404 404

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What nobody should send. Nothing of it is a fault of the server, hence never 500. */
+/** Tests invalid requests. None of them is a server error, so none may return 500. */
 class BadInputIT {
 
   private final ApiFixture api = ApiFixture.shared();
@@ -63,9 +63,8 @@ class BadInputIT {
   }
 
   /**
-   * A file may be whatever it is, and so may what should be a picture; see {@link FilesIT} and
-   * {@link UploadsIT}. Programs and assistants are asked for their own secret first: {@link
-   * WebhooksIT} and {@link AssistantsIT}.
+   * File and image uploads accept any body; see {@link FilesIT} and {@link UploadsIT}. Webhooks and
+   * MCP check their own secret first; see {@link WebhooksIT} and {@link AssistantsIT}.
    */
   private boolean takesAnything(Operation operation) {
     return operation.name().endsWith("POST " + Api.BASE + "/rooms/{room_id}/files")
@@ -130,7 +129,7 @@ class BadInputIT {
     }
   }
 
-  /** Bodies in which every text can be exchanged for another. */
+  /** Returns valid request bodies whose string fields can each be replaced. */
   private Map<String, Map<String, Object>> bodies() {
     String name = api.newName();
     Map<String, Map<String, Object>> bodies = new LinkedHashMap<>();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** No number, time or cursor in a request overflows into a server error. */
+/** Checks that no number, time or cursor in a request overflows into a server error. */
 class ExtremeValuesIT {
 
   private static final String MAX = Long.toString(Long.MAX_VALUE);
@@ -132,7 +132,7 @@ class ExtremeValuesIT {
     }
   }
 
-  /** Parameters that are required, or that select another query. */
+  /** Returns the parameters that are required or that select a different query. */
   private static List<String> otherParameters(Operation operation) {
     return switch (operation.path().substring(Api.BASE.length())) {
       case "/search" -> List.of("&q=x", "&q=x&sort=best");
@@ -193,7 +193,10 @@ class ExtremeValuesIT {
     }
   }
 
-  /** Only values that must be refused: the server's settings are shared with other tests. */
+  /**
+   * Uses only values that must be rejected, because the server's settings are shared with other
+   * tests.
+   */
   @Test
   void shouldRefuseExtremeSettings() {
     for (String setting :

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** What the gateways of the system would have been told. Thread-safe. */
+/** Records the notifications that the gateways would have received. Thread-safe. */
 public final class Heard implements DeliveryInbox.Receiver {
 
   private final List<RoomChange> changes = new CopyOnWriteArrayList<>();
@@ -29,7 +29,7 @@ public final class Heard implements DeliveryInbox.Receiver {
     return changes.stream().filter(change -> change.roomId().equals(room)).toList();
   }
 
-  /** What happened to its members, without the word to the others that the room has changed. */
+  /** Returns the room's membership changes, without the room updates for the other members. */
   public List<RoomChange> membersOf(RoomId room) {
     return changesOf(room).stream()
         .filter(change -> !(change instanceof RoomChange.Updated))

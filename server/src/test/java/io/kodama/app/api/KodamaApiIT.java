@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** That the project's own client and the server understand each other, in each call there is. */
+/** Tests each call of the Java client against the server. */
 class KodamaApiIT {
 
   private static final String PASSWORD = "a good password";

@@ -14,12 +14,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * That the server has the calls that are described, and no other. That its answers are as described
- * is checked in every test of the API, by {@link ApiClient}.
+ * Checks that the server implements exactly the operations in the OpenAPI specification. {@link
+ * ApiClient} validates responses against the specification in every API test.
  */
 class OpenApiIT {
 
-  /** What other parts of a process answer, on the same port. */
+  /** Operations that other components of the process serve on the same port. */
   private static final List<String> OF_OTHERS =
       List.of("GET /health/live", "GET /health/ready", "GET /metrics", "GET /");
 

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** That the description is sound in itself, and knows the server's words. */
+/**
+ * Checks that the OpenAPI specification is self-consistent and matches the server's error codes.
+ */
 class OpenApiTest {
 
   private final Description description = Description.closed("openapi.yaml");
@@ -26,7 +28,7 @@ class OpenApiTest {
     }
   }
 
-  /** A client made for Go calls what builds an object {@code X} {@code NewX}. */
+  /** Generated Go clients name the constructor of a type {@code X} {@code NewX}. */
   @Test
   void shouldCallNoSchemaWhatTheBuilderOfAnotherIsCalled() {
     Set<String> names = new HashSet<>();

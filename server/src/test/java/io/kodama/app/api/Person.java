@@ -2,7 +2,7 @@ package io.kodama.app.api;
 
 import io.kodama.model.UserId;
 
-/** Somebody who calls the API. */
+/** A user who calls the API. */
 public record Person(ApiClient client, UserId userId, String username, String token) {
 
   public String id() {
@@ -33,7 +33,7 @@ public record Person(ApiClient client, UserId userId, String username, String to
     return client.call(token, "DELETE", path);
   }
 
-  /** The same person at another server. */
+  /** Returns the same user, bound to another server. */
   public Person at(ApiClient other) {
     return new Person(other, userId, username, token);
   }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.http.HttpHeaders;
 import java.util.List;
 
-/** What the server answered. */
+/** An HTTP response from the server under test. */
 public record Reply(int status, HttpHeaders headers, String body) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -19,7 +19,7 @@ public record Reply(int status, HttpHeaders headers, String body) {
     }
   }
 
-  /** A field of the answer as text. */
+  /** Returns a field of the response body as text. */
   public String text(String field) {
     return json().required(field).asText();
   }
@@ -28,7 +28,7 @@ public record Reply(int status, HttpHeaders headers, String body) {
     return text("code");
   }
 
-  /** One field of each item of a list in the answer. */
+  /** Returns the given field of each element of a list in the response body. */
   public List<String> each(String list, String field) {
     return json().required(list).findValuesAsText(field);
   }

@@ -60,24 +60,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * That the server reads the requests that {@code docs/wire} gives as examples, and that every body
- * which is described has one. That answers are as described is checked in every test of the API, by
- * {@link ApiClient}.
+ * Checks that the server parses the example requests in {@code docs/wire}, and that every
+ * documented body has an example. {@link ApiClient} validates responses against the specification
+ * in every API test.
  */
 class WireExamplesTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String JSON_CONTENT = "/content/application~1json/schema";
 
-  /** Read once: each example is a test of its own. */
+  /** Loaded once, because each example runs as a separate test. */
   private static final Description DESCRIPTION = Description.closed("openapi.yaml");
 
   private static final List<Operation> OPERATIONS = new ApiDescription().operations();
 
-  /** What begins a thread stands in none. */
+  /** Fields that only replies have. A thread root is never a reply. */
   private static final Set<String> OF_ANSWERS = Set.of("thread_seq", "in_room");
 
-  /** What each request is read as, by {@code operationId}. */
+  /** The type that each request body is parsed into, by {@code operationId}. */
   private static final Map<String, Class<?>> READ_AS =
       Map.ofEntries(
           entry("setUpServer", RegistrationRoutes.FirstAccount.class),
@@ -206,7 +206,7 @@ class WireExamplesTest {
     }
   }
 
-  /** The bodies of an operation, without those of its problems. */
+  /** Returns the body schemas of an operation, excluding error responses. */
   private static List<JsonNode> described(Operation operation) {
     List<JsonNode> schemas = new ArrayList<>();
     schemas.add(DESCRIPTION.at(operation.pointer() + "/requestBody" + JSON_CONTENT));

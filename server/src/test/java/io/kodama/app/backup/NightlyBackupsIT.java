@@ -30,7 +30,7 @@ class NightlyBackupsIT {
 
   private static final ZoneId TOKYO = ZoneId.of("Asia/Tokyo");
 
-  /** In Tokyo, four in the morning. */
+  /** 04:00 in Tokyo. */
   private static final Instant MONDAY = Instant.parse("2026-05-03T19:00:00Z");
 
   @TempDir private static Path data;
@@ -51,7 +51,7 @@ class NightlyBackupsIT {
     server.close();
   }
 
-  /** A disk that is gone when the backup is to move there. */
+  /** A destination whose disk fails when the finished backup is moved to it. */
   private record AwayPlace(FolderPlace place) implements BackupPlace {
 
     @Override
@@ -78,7 +78,7 @@ class NightlyBackupsIT {
     public void close() {}
   }
 
-  /** Files are as old as the clock of the test says. */
+  /** Creates the backup job with the test clock, which determines the age of the files. */
   private NightlyBackups backups(Config config, BackupPlace place) {
     return new NightlyBackups(config, place, () -> now, TOKYO);
   }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** One file with everything, written while people chat, and brought back elsewhere. */
+/** Tests a single-file backup taken during active use and restored elsewhere. */
 @Tag("system")
 class BackupCommandIT {
 

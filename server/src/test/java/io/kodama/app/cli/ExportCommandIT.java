@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What people said, on its way to other places. */
+/** Tests exporting messages from the command line. */
 @Tag("system")
 class ExportCommandIT {
 
@@ -82,7 +82,7 @@ class ExportCommandIT {
     run(here, "import", Files.writeString(folder.resolve("chat.jsonl"), CHAT).toString());
   }
 
-  /** Every message with all that belongs to it, by the names of people and rooms. */
+  /** Describes every message and its associated data, with user and room names in place of IDs. */
   private static List<String> all(Path data) throws Exception {
     try (Installation installation = Installation.open(TestServers.config(data, Map.of()))) {
       CoreStores stores = installation.stores();
@@ -108,7 +108,7 @@ class ExportCommandIT {
         }
       }
       for (Emoji emoji : new EmojiStore(stores.database()).all()) {
-        all.add(emoji.name() + " " + emoji.pictureId()); // which comes of the picture
+        all.add(emoji.name() + " " + emoji.pictureId()); // The ID is derived from the image.
       }
       return all.stream().sorted().toList();
     }

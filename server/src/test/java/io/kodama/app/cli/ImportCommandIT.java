@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Moving in from another chat, while people use the server. */
+/** Tests importing from other chat systems while the server is running. */
 @Tag("system")
 class ImportCommandIT {
 
@@ -160,7 +160,7 @@ class ImportCommandIT {
     }
   }
 
-  /** Slack's, with files that are still there. */
+  /** Writes a Slack export whose files can be downloaded from the given server. */
   private Path slackExport(HttpServer there) throws IOException {
     String address = "http://localhost:" + there.getAddress().getPort();
     String file = "{\"id\":\"F%1$d\",\"name\":\"image.png\",\"url_private\":\"%2$s/%1$d\"}";
@@ -236,7 +236,7 @@ class ImportCommandIT {
     }
   }
 
-  /** As its writer. */
+  /** Deletes the message as its author. */
   private void delete(String text) throws Exception {
     try (Installation installation = Installation.open(TestServers.config(folder, Map.of()))) {
       CoreStores stores = installation.stores();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** From a server by itself to a cluster's database. */
+/** Tests migrating from an embedded server to a cluster's database. */
 @Tag("system")
 @Requires(Program.POSTGRESQL)
 class MoveCommandIT {
@@ -142,7 +142,7 @@ class MoveCommandIT {
     return output;
   }
 
-  /** By the last bits of its id. */
+  /** Returns the directory of a file, which is named after the low byte of its ID. */
   private static String folderOf(String file) {
     return "%02x".formatted(Long.parseLong(file) & 0xff);
   }

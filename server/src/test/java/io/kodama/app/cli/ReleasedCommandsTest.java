@@ -24,7 +24,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Every command of every release is still there, with its flags. */
+/** Checks that every command and flag of every release still exists. */
 class ReleasedCommandsTest {
 
   private static final Path LAUNCHER = Path.of("..", "kodama");
@@ -82,7 +82,7 @@ class ReleasedCommandsTest {
         + (unsaid == null ? "" : ", else " + unsaid);
   }
 
-  /** What the script takes as its first word. */
+  /** Returns the commands that the launcher script accepts as its first argument. */
   private static Set<String> launcher() throws IOException {
     String script = Files.readString(LAUNCHER);
     Matcher label =

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** People and the team by commands, while the server runs and while it does not. */
+/** Tests the user and team commands, with and without a running server. */
 @Tag("system")
 class UserCommandIT {
 

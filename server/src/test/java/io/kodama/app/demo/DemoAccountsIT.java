@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of the demo's accounts when its folder is used in earnest. */
+/** Tests what happens to the demo accounts when the demo's data directory is used in production. */
 @Tag("system")
 class DemoAccountsIT {
 

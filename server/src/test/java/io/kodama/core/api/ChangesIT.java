@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Messages that change after they were sent. */
+/** Tests edits, deletions, reactions and pins. */
 class ChangesIT {
 
   private final ApiFixture api = ApiFixture.shared();

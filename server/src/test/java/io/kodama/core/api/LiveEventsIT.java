@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Live events from the backend of an application, and who else may publish. */
+/** Tests publishing live events from an application backend, and the permission to publish. */
 class LiveEventsIT {
 
   private final ApiFixture api = ApiFixture.shared();

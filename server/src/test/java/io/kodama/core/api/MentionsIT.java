@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Where people are named. */
+/** Tests the list of messages that mention a user. */
 class MentionsIT {
 
   private final ApiFixture api = ApiFixture.shared();

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Sending, history and read markers. */
+/** Tests sending messages, history and read markers. */
 class MessagesIT {
 
   private final ApiFixture api = ApiFixture.shared();

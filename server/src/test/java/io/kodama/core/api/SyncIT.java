@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** How far each device has got. */
+/** Tests the sync cursors of devices. */
 class SyncIT {
 
   private final ApiFixture api = ApiFixture.shared();

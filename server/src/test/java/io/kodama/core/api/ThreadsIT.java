@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Answers, threads and those who follow them. */
+/** Tests replies, threads and following threads. */
 class ThreadsIT {
 
   private final ApiFixture api = ApiFixture.shared();
@@ -34,7 +34,7 @@ class ThreadsIT {
     return Objects.requireNonNull(api.messages.heads(List.of(where)).get(where)).seq();
   }
 
-  /** Sends a message and waits until the room has it. */
+  /** Sends a message and waits until it is stored. */
   private void say(Person who, RoomId where, String content, Map<String, Object> more) {
     long before = newest(where);
     Map<String, Object> body = new HashMap<>(more);

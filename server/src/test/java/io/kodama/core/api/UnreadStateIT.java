@@ -67,7 +67,10 @@ class UnreadStateIT {
     post("/mentions/read", Map.of("seqs", List.of(seq)));
   }
 
-  /** Returns the room from the list, after checking that the single room is the same. */
+  /**
+   * Returns the room from the room list, after checking that fetching it individually returns the
+   * same.
+   */
   private JsonNode listed(Person member) {
     JsonNode listed = member.get("/rooms").json().at("/rooms/0");
     assertThat(member.get(path).json()).isEqualTo(listed);
@@ -153,8 +156,9 @@ class UnreadStateIT {
           boolean removed = mentions.remove(some);
           edit(some, removed ? "plain" : mention);
           if (removed) {
-            see(some); // whether a seen mention is unread again when an edit restores it is
-            // unspecified
+            see(
+                some); // It is unspecified whether a seen mention becomes unread again when an edit
+                       // restores it.
             unread.remove(some);
           } else {
             mentions.add(some);

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Applications and their keys. */
+/** Tests API keys for applications. */
 class ApiKeysIT {
 
   private final ApiFixture api = ApiFixture.shared();

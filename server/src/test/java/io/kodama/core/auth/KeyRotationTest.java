@@ -39,7 +39,7 @@ class KeyRotationTest {
         .isEqualTo("rw-------");
   }
 
-  /** Root does it, and another user's server reads the file next. */
+  /** Root may rotate the keys of a server that runs as another user. */
   @Test
   void shouldLeaveTheFileToWhomItBelongs() throws IOException {
     Path file = folder.resolve("keys.json");

@@ -13,10 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * What is taken for a token, in every call there is; who may do what is told by {@link
- * AuthorisationIT}.
- */
+/** Tests token validation for every operation. {@link AuthorisationIT} covers the permissions. */
 class TokensIT {
 
   private final ApiFixture api = ApiFixture.shared();

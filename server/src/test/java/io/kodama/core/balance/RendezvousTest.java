@@ -30,7 +30,9 @@ class RendezvousTest {
         });
   }
 
-  /** A worker's own share has to move when it goes; giving way to others adds at most as much. */
+  /**
+   * The share of a departing worker must move. Rebalancing the others moves at most as much again.
+   */
   @Test
   void shouldMoveLittleWhenAWorkerGoes() {
     Seeds.each(

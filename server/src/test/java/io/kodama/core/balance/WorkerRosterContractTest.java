@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import org.junit.jupiter.api.Test;
 
-/** What every roster keeps. */
+/** Contract for every worker registry. */
 public abstract class WorkerRosterContractTest {
 
-  /** The same at each call within one test. */
+  /** Returns the same instance on every call within a test. */
   protected abstract WorkerRoster roster();
 
   @Test

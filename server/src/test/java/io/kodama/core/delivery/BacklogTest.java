@@ -112,7 +112,7 @@ class BacklogTest {
     ended.countDown();
   }
 
-  /** Puts another in line before it is through. */
+  /** A hint that enqueues another one before it completes. */
   private final class Refilling implements Backlog.Hint {
     private final CountDownLatch ended;
 

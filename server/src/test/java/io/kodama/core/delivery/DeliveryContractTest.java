@@ -30,25 +30,25 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What every delivery keeps, between one publisher and one gateway. */
+/** Contract for every delivery implementation, between one publisher and one gateway. */
 public abstract class DeliveryContractTest {
 
   protected static final String GATEWAY = "gateway-1-7f3a";
 
-  /** One more than is kept waiting for a receiver that stands still. */
+  /** More than the buffer holds for a stalled receiver. */
   private static final int TOO_MANY_BYTES = 40 << 20;
 
   private static final Duration BOUND = Duration.ofSeconds(2);
 
   protected final RecordingReceiver receiver = new RecordingReceiver();
 
-  /** The delivery under test, the same at each call within one test. */
+  /** Returns the delivery under test, the same instance on every call within a test. */
   protected abstract Delivery delivery();
 
-  /** The inbox of {@link #GATEWAY}, not open yet. */
+  /** Returns the inbox of {@link #GATEWAY}, not yet open. */
   protected abstract DeliveryInbox inbox();
 
-  /** The clock and scheduler of the delivery and the inbox. */
+  /** Returns the clock and scheduler of the delivery and the inbox. */
   protected abstract ManualTime time();
 
   /** Waits until the threads that call the receiver are finished with the closed inbox. */
@@ -334,7 +334,10 @@ public abstract class DeliveryContractTest {
     assertThat(late).allSatisfy(stage -> assertThat(stage).isCompletedExceptionally());
   }
 
-  /** Waits until a hint has left the publisher, where a receiver that stands still allows it to. */
+  /**
+   * Waits until a hint has left the publisher, in implementations where a stalled receiver allows
+   * that.
+   */
   protected void letPass(CompletableFuture<Void> told) {}
 
   /** Opens the inbox and subscribes. */

@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Hints to test with. */
+/** Test data for delivery hints. */
 public final class Hints {
 
   public static final RoomId ROOM = new RoomId(4_611_686_018_427_387_905L);
@@ -38,7 +38,9 @@ public final class Hints {
         Instant.ofEpochMilli(1_790_000_000_000L + seq));
   }
 
-  /** Messages of one room. */
+  /**
+   * Returns the messages of one room from {@code fromSeq}, inclusive, to {@code toSeq}, exclusive.
+   */
   public static List<Message> messages(RoomId room, long fromSeq, long toSeq) {
     return LongStream.range(fromSeq, toSeq).mapToObj(seq -> message(room, seq)).toList();
   }
@@ -48,7 +50,7 @@ public final class Hints {
     return new Room(id, RoomType.GROUP, name, 3, 17, 4, created, true);
   }
 
-  /** Rooms from one number to below another. */
+  /** Returns the room IDs from {@code from}, inclusive, to {@code to}, exclusive. */
   public static List<RoomId> rooms(long from, long to) {
     return LongStream.range(from, to).mapToObj(RoomId::new).toList();
   }

@@ -10,27 +10,27 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Writes down what it hears, and does with it what the test wants. Watches over the threads. */
+/** A receiver that records its calls, can stall or fail on demand, and detects concurrent calls. */
 public final class RecordingReceiver implements DeliveryInbox.Receiver {
 
-  /** Messages with the time of their commit. */
+  /** A batch of messages and its commit time. */
   public record Heard(List<Message> messages, Instant committedAt) {}
 
-  /** Everything but losses, in the order of calls. */
+  /** Everything received except losses, in call order. */
   public final List<Object> heard = new CopyOnWriteArrayList<>();
 
   public final AtomicInteger losses = new AtomicInteger();
 
-  /** How many calls found another under way. */
+  /** The number of calls that overlapped with another call. */
   public final AtomicInteger overlaps = new AtomicInteger();
 
-  /** What {@link #onChange} answers. */
+  /** The result of {@link #onChange}. */
   public volatile CompletionStage<Void> applied = CompletableFuture.completedFuture(null);
 
-  /** What is done when a loss is told. */
+  /** Runs when a loss is reported. */
   public volatile Runnable onLoss = () -> {};
 
-  /** What the next call throws. */
+  /** The exception that the next call throws. */
   public volatile @Nullable RuntimeException failure;
 
   /** The thread that made the latest call. */
@@ -39,7 +39,7 @@ public final class RecordingReceiver implements DeliveryInbox.Receiver {
   private volatile CountDownLatch gate = new CountDownLatch(0);
   private final AtomicInteger calls = new AtomicInteger();
 
-  /** From the next call on the receiver stands still. */
+  /** Blocks the receiver, starting with the next call. */
   public void stall() {
     gate = new CountDownLatch(1);
   }
@@ -48,7 +48,7 @@ public final class RecordingReceiver implements DeliveryInbox.Receiver {
     gate.countDown();
   }
 
-  /** All messages heard, in order. */
+  /** Returns all received messages in order. */
   public List<Message> messages() {
     return heard.stream()
         .filter(Heard.class::isInstance)

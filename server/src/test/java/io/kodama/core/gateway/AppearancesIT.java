@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
-/** That connections hear how people look from now on, if they asked to. */
+/** Checks that connections receive profile changes if they opted in. */
 class AppearancesIT {
 
   private static final Duration SOON = Duration.ofSeconds(60);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Rooms that are only there to be read, as those who write there notice it. */
+/** Tests sending to archived, read-only rooms. */
 class ArchiveIT {
 
   private static final Duration SOON = Duration.ofSeconds(60);

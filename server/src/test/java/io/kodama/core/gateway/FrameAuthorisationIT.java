@@ -36,14 +36,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Who may send which frame, as a table: every frame that {@code docs/asyncapi.yaml} has a client
- * send must have a row. It is sent as its first example has it, about a room that exists.
+ * Table-driven test of who may send each frame. Every client frame in {@code docs/asyncapi.yaml}
+ * must have a row. The test sends the frame's first example, addressed to an existing room.
  */
 class FrameAuthorisationIT {
 
   private static final Duration SOON = ofSeconds(60);
 
-  /** The columns: owner, admin, member, former member, stranger. */
+  /** The columns of the table. */
   private enum Who {
     OWNER,
     ADMIN,
@@ -53,8 +53,9 @@ class FrameAuthorisationIT {
   }
 
   /**
-   * What comes of it: the type of the answer, or the code of the error. What has no answer of its
-   * own is heard by the room's members; if it is not, the pong of a ping after it comes first.
+   * The expected outcome: the type of the response, or the error code. A frame without a response
+   * is observed by the room's members. If they observe nothing, the pong of a following ping
+   * arrives first.
    */
   private static final String TABLE =
       """
@@ -87,7 +88,7 @@ class FrameAuthorisationIT {
     fixture.close();
   }
 
-  /** The first example of each frame that a client sends, by type. */
+  /** Returns the first example of each client frame, by type. */
   private Map<String, String> frames() {
     Map<String, String> frames = new TreeMap<>();
     for (JsonNode operation : description.at("/operations")) {
@@ -210,7 +211,10 @@ class FrameAuthorisationIT {
         .replaceAll("(?<=_(?:seq|rev)\":)[0-9]+", "0");
   }
 
-  /** The first frame that is not news from elsewhere: an answer, or what the others hear. */
+  /**
+   * Returns the first relevant frame: the sender's response, or what the other members receive.
+   * Ignores unrelated message and room frames.
+   */
   private static @Nullable String outcome(RawConnection sender, int before, RawConnection heard) {
     List<String> answers = sender.texts();
     return Stream.concat(
@@ -221,7 +225,7 @@ class FrameAuthorisationIT {
         .orElse(null);
   }
 
-  /** The type of each frame; of an error its code. */
+  /** Returns the type of each frame, or the code if it is an error. */
   private static Stream<String> words(List<String> texts) {
     return texts.stream()
         .flatMap(String::lines)

@@ -61,8 +61,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A gateway that can be connected to, with a worker and a database behind it. Its timers and store
- * pollers do not run on their own: see {@link #tick} and {@link #polling}.
+ * A listening gateway backed by a worker and a database. Its timers and store pollers do not run
+ * automatically: see {@link #tick} and {@link #polling}.
  */
 final class GatewayFixture implements AutoCloseable {
 
@@ -119,7 +119,7 @@ final class GatewayFixture implements AutoCloseable {
   }
 
   /**
-   * @param parent whose database is used; null for a new database
+   * @param parent the fixture whose database is shared, or null for a new database
    */
   private GatewayFixture(
       @Nullable GatewayFixture parent,
@@ -272,7 +272,7 @@ final class GatewayFixture implements AutoCloseable {
         .toList();
   }
 
-  /** A group; the first is its owner. */
+  /** Creates a group owned by the first member. */
   RoomId group(List<UserId> members) {
     RoomId id = new RoomId(ids.incrementAndGet());
     rooms.create(
@@ -280,7 +280,7 @@ final class GatewayFixture implements AutoCloseable {
     return id;
   }
 
-  /** A group made while its members are connected, and told of as the API does it. */
+  /** Creates a group while its members are connected, and publishes the change as the API does. */
   RoomId announcedGroup(List<UserId> members) {
     Announced group = announceGroup(members);
     await(group.told());
@@ -288,11 +288,11 @@ final class GatewayFixture implements AutoCloseable {
   }
 
   /**
-   * @param told completes when every connection has it
+   * @param told completes when every connection has applied the change
    */
   record Announced(RoomId roomId, CompletionStage<Void> told) {}
 
-  /** The same, without waiting for anybody to have heard of it. */
+  /** Creates and publishes a group without waiting for the change to be applied. */
   Announced announceGroup(List<UserId> members) {
     NewRoom group =
         new NewRoom(
@@ -331,12 +331,12 @@ final class GatewayFixture implements AutoCloseable {
     return new AccessTokens(SigningKeys.ephemeral(), revocations, InstantSource.system());
   }
 
-  /** A token of a server with other keys. */
+  /** Returns a token signed with another server's keys. */
   String foreignToken(UserId user) {
     return tokens().issue(user, null, false, Duration.ofMinutes(10));
   }
 
-  /** A token that ends with {@link #signOut}. */
+  /** Starts a session and returns its token, which {@link #signOut} revokes. */
   String signIn(UserId user) {
     long id = ids.incrementAndGet();
     Instant now = Instant.now();
@@ -361,7 +361,7 @@ final class GatewayFixture implements AutoCloseable {
     revocations.refresh();
   }
 
-  /** A token whose sign-in has ended, and every server knows. */
+  /** Returns a token whose session is revoked. The revocation is already loaded. */
   String revokedToken(UserId user) {
     String token = signIn(user);
     signOut(user);
@@ -372,7 +372,7 @@ final class GatewayFixture implements AutoCloseable {
     return RawConnection.open(url);
   }
 
-  /** Connected and welcomed. */
+  /** Connects and waits for the welcome frame. */
   RawConnection connect(UserId user, String device) throws IOException {
     RawConnection connection = open();
     connection.send(new ClientFrame.Hello(token(user), device, true));

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a client can see of the gateway, frame by frame. */
+/** Tests the gateway's observable behavior, frame by frame. */
 class GatewayIT {
 
   private static final Duration SOON = ofSeconds(60);
@@ -61,7 +61,7 @@ class GatewayIT {
       ClientFrame.Send sent = send(room, "やまびこ 🌲");
       alice.send(sent);
 
-      // The message may come before its own ack, or after it.
+      // The message may arrive before or after its ack.
       List<ServerFrame> both = List.of(next(alice), next(alice));
       ServerFrame.Ack ack = only(ServerFrame.Ack.class, both);
       assertThat(ack.clientId()).isEqualTo(sent.clientId());
@@ -222,7 +222,7 @@ class GatewayIT {
     }
   }
 
-  // --- who may
+  // --- authorization
 
   @Test
   void shouldRefuseWhoIsNotAMemberAsIfThereWereNoRoom() throws IOException {
@@ -268,7 +268,7 @@ class GatewayIT {
     try (RawConnection bob = fixture.connect(users.getLast())) {
       bob.send(send(room, "among us"));
       bob.await(ServerFrame.Live.class, SOON);
-      // As with Redis away: the store knows of it, no gateway was told.
+      // As during a Redis outage: the store has the removal, but no gateway was notified.
       fixture.rooms.removeMember(room, users.getLast(), Instant.now());
 
       bob.send(new ClientFrame.Sync(room.toString(), 0, 10));
@@ -313,7 +313,7 @@ class GatewayIT {
     List<UserId> users = fixture.users(2);
     RoomId room = fixture.group(users);
     try (RawConnection bob = fixture.connect(users.getLast())) {
-      // The word of a removal that was undone before it was heard.
+      // A hint for a removal that was undone before the hint arrived.
       fixture
           .delivery
           .changed(
@@ -527,7 +527,7 @@ class GatewayIT {
       try {
         connection.sendText("x".repeat(4 * 1024 * 1024));
       } catch (IOException e) {
-        // the server had seen enough
+        // The server closed the connection before reading the whole frame.
       }
       assertThat(connection.awaitClose(SOON)).isIn(1009, RawConnection.ABNORMAL);
       other.send(new ClientFrame.Ping());
@@ -626,7 +626,10 @@ class GatewayIT {
     }
   }
 
-  /** The refusal waits until the page has left, and so is queued while queues are written. */
+  /**
+   * The error frame waits until the page is sent, so it is enqueued while the queues are being
+   * written.
+   */
   @Test
   void shouldGoOnWritingAfterARefusalThatWaitedBehindALargePage() throws IOException {
     UserId alice = fixture.user();
@@ -656,7 +659,7 @@ class GatewayIT {
     try (RawConnection alice = fixture.connect(users.getFirst());
         RawConnection bob = fixture.connect(users.getLast())) {
       bob.pauseReading();
-      // The kernel's buffers take the first of it, and how much that is differs from time to time.
+      // The kernel's socket buffers absorb a varying amount of data first.
       for (int tens = 0; tens < 2_000 && !(tens % 10 == 0 && hasClosedASlowReader()); tens++) {
         for (int i = 0; i < 10; i++) {
           alice.send(send(room, "x".repeat(4_000)));

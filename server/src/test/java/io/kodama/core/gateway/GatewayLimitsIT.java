@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Timeouts, rates and the end, each with a gateway that is short of patience. */
+/** Tests timeouts, rate limits and draining, each on a gateway with tight limits. */
 class GatewayLimitsIT {
 
   private static final Duration SOON = ofSeconds(60);
@@ -57,7 +57,7 @@ class GatewayLimitsIT {
         RawConnection answering = fixture.connect(user);
         RawConnection silent = fixture.connect(fixture.user())) {
       silent.pauseReading();
-      // A paused client may still answer one ping. Three ticks without an answer close it.
+      // A paused client may still answer one ping. Three ticks without a pong close it.
       for (int i = 0; i < 8; i++) {
         fixture.tick();
         // The client has answered the tick's ping by the time it receives this later frame.
@@ -179,7 +179,7 @@ class GatewayLimitsIT {
           connection.send(send(room, "m" + i));
           connection.await(ServerFrame.Ack.class, SOON);
         }
-        // The last is counted just after its sender was told.
+        // The last message is counted just after its ack is sent.
         await()
             .untilAsserted(
                 () ->

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Events of the moment, as clients see them. */
+/** Tests live events over WebSocket connections. */
 class LiveEventsIT {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -57,7 +57,10 @@ class LiveEventsIT {
     connection.sendText("{\"type\":\"event\",\"room_id\":\"" + room + "\"," + rest + "}");
   }
 
-  /** Events and errors, without what differs each time; how many watch may be said again. */
+  /**
+   * Returns the received events and errors without their variable fields. Repeated watcher counts
+   * are dropped.
+   */
   private static List<String> seen(RawConnection connection) {
     Set<String> counts = new HashSet<>();
     return connection.texts().stream()
@@ -249,7 +252,10 @@ class LiveEventsIT {
     return seen(connection).stream().anyMatch(text -> text.startsWith("price=[" + price + ","));
   }
 
-  /** A phone in a tunnel: of what is kept it gets the newest, and is not closed. */
+  /**
+   * Simulates a phone in a tunnel: the client receives the newest retained value and stays
+   * connected.
+   */
   @Test
   void shouldGiveASlowReaderTheNewestOfWhatIsKept() throws IOException {
     UserId user = fixture.user();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** A delivery that drops the hints about messages while it is told to. */
+/** A delivery that drops message hints while dropping is enabled. */
 final class LossyDelivery implements Delivery {
 
   private final Delivery real;

@@ -24,13 +24,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whatever one client does, two others go on talking and do not notice. */
+/** Checks that one misbehaving client does not disturb a conversation between two others. */
 @Tag("system")
 class NeighboursIT {
 
   private static final Duration SOON = Duration.ofSeconds(60);
 
-  /** What a machine with other work on it needs now and then; whoever is held up waits longer. */
+  /** Allows for occasional delays on a loaded machine. A blocked client would wait longer. */
   private static final Duration UNNOTICED = Duration.ofSeconds(3);
 
   private static GatewayFixture fixture;
@@ -45,7 +45,7 @@ class NeighboursIT {
     fixture.close();
   }
 
-  /** Does something, and returns the longest that a message between two others took meanwhile. */
+  /** Runs the action, and returns the highest message latency between two other users during it. */
   private static Duration slowestDuring(Doing doing) throws Exception {
     List<UserId> pair = fixture.users(2);
     RoomId room = fixture.group(pair);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** That connections hear of changes of messages, if they asked to. */
+/** Checks that connections receive message changes if they opted in. */
 class RevisionsIT {
 
   private static final Duration SOON = Duration.ofSeconds(60);
@@ -84,7 +84,7 @@ class RevisionsIT {
     return change(List.of(wanted(seq, user, change)));
   }
 
-  /** All at once, so that a gateway that looks by itself finds all of them or none. */
+  /** Applies the changes atomically, so that a polling gateway finds all of them or none. */
   private static long change(List<Wanted> changes) {
     Outcome outcome = CHANGES.apply(changes).getLast();
     assertThat(outcome).isInstanceOf(Outcome.Done.class);
@@ -99,7 +99,7 @@ class RevisionsIT {
     FIXTURE.delivery.signal(new RoomSignal.Changed(room, change(seq, user, change)));
   }
 
-  /** Everything that was heard, in order. */
+  /** Returns all received frames in order. */
   private static Stream<JsonNode> frames(RawConnection connection) {
     return connection.texts().stream().flatMap(String::lines).map(RevisionsIT::read);
   }
@@ -145,7 +145,10 @@ class RevisionsIT {
     }
   }
 
-  /** However many answer at once; who asked for no changes sees the answers in the room. */
+  /**
+   * Holds for any number of concurrent replies. Clients that did not opt in see the replies in the
+   * room.
+   */
   @Test
   void shouldTellOfAnswersAsOneChangeOfTheMessageThatBeganTheThread() throws IOException {
     int answers = 300;
@@ -218,7 +221,7 @@ class RevisionsIT {
   @Test
   void shouldHaveClientsFetchAllStateAfterAPossibleLoss() throws IOException {
     try (RawConnection own = withState(bob)) {
-      FIXTURE.bus.stateChanged(null); // a hint that the gateway fails to process counts as lost
+      FIXTURE.bus.stateChanged(null); // A hint that the gateway fails to process counts as lost.
 
       assertThat(awaitFrame(own, "state", 1).get("changed").textValue()).isEqualTo("all");
     }
@@ -247,7 +250,7 @@ class RevisionsIT {
     }
   }
 
-  /** As when a gateway was away for a while: what it tells then takes several frames. */
+  /** As after a gateway outage, when the accumulated changes span several frames. */
   @Test
   void shouldSayWhatIsTheirOwnAlsoOfAMessageThatWasChangedAgain() throws IOException {
     int others = 12;
@@ -276,7 +279,7 @@ class RevisionsIT {
     }
   }
 
-  /** As when a hint was lost: the message is read from the store, with all that became of it. */
+  /** As after a lost hint, when the message is read from the store with all its changes. */
   @Test
   void shouldSayWhatIsTheirOwnOfAMessageThatWasReactedToBeforeItCame() throws IOException {
     try (RawConnection first = listen(ann);
@@ -291,7 +294,7 @@ class RevisionsIT {
     }
   }
 
-  /** As when a worker ended before it could tell, and the next one does. */
+  /** As when a worker died before publishing the message and its successor publishes it. */
   @Test
   void shouldSayWhatIsTheirOwnOfAMessageThatIsToldLate() throws IOException {
     try (RawConnection connection = listen(bob)) {

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** A store of rooms that is away, or does not answer, while it is told to. */
+/** Wraps a room store so that a test can make it unavailable or block its calls. */
 final class UnsteadyRooms {
 
   private final RoomStore real;
@@ -28,7 +28,7 @@ final class UnsteadyRooms {
     away = nowAway;
   }
 
-  /** From now on calls of this method wait until they are let go. */
+  /** Blocks calls of the named method until they are released. */
   void hold(String method) {
     held.put(method, new CountDownLatch(1));
   }
@@ -41,7 +41,7 @@ final class UnsteadyRooms {
     waiting.remove(method);
   }
 
-  /** Whether a call of this method waits. */
+  /** Returns whether a call of the named method is blocked. */
   boolean isWaiting(String method) {
     return waiting.contains(method);
   }

@@ -57,7 +57,10 @@ class WebSocketEntranceIT extends EntranceContractTest {
         shared.another(GatewayFixture.config(SOON, messages, MAX_QUEUE_DELAY), front));
   }
 
-  /** The store is asked about everybody who is named; what is sent behind waits for the answer. */
+  /**
+   * A message that mentions all members needs a store lookup, and later messages wait for its
+   * result.
+   */
   @Test
   void shouldKeepTheOrderOfMessagesThatNameEverybodyAndOthers() throws IOException {
     UserId author = shared.user();

@@ -1,4 +1,6 @@
-/** The gateway with a real database, worker and socket, and everything else in one process. */
+/**
+ * Tests of the gateway with a real database, worker and socket. All other components are in-memory.
+ */
 @NullMarked
 package io.kodama.core.gateway;
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** Drafts to test with: their content is their number. */
+/** Test drafts whose content is their number. */
 public final class Drafts {
 
   public static final RoomId ROOM = new RoomId(7);
@@ -30,7 +30,7 @@ public final class Drafts {
     return IntStream.range(from, to).mapToObj(number -> draft(room, number)).toList();
   }
 
-  /** The first room of a partition. */
+  /** Returns the first room that maps to the partition. */
   public static RoomId roomOf(int partition, int partitions) {
     return IntStream.iterate(1, id -> id + 1)
         .mapToObj(RoomId::new)

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** What every ingest log keeps. */
+/** Contract for every ingest log. */
 public abstract class IngestContractTest {
 
   protected static final int PARTITIONS = 2;
@@ -30,12 +30,12 @@ public abstract class IngestContractTest {
   /** A receipt timeout for tests that expect it to expire. */
   private static final Duration SHORT_TIMEOUT = Duration.ofMillis(200);
 
-  /** The log under test, the same at each call within one test. */
+  /** Returns the log under test, the same instance on every call within a test. */
   protected abstract IngestLog log();
 
   protected abstract IngestSource source();
 
-  /** From now on no append becomes durable, until the test ends. */
+  /** Prevents appends from becoming durable for the rest of the test. */
   protected abstract void stall() throws Exception;
 
   /** Replaces the log, which is still empty, with one that has this configuration. */
@@ -214,7 +214,7 @@ public abstract class IngestContractTest {
     return new Receipt.Durable();
   }
 
-  /** Takes batches until so many drafts came, settling each. */
+  /** Takes and settles batches until the given number of drafts has arrived. */
   protected static List<Draft> takeAndSettle(PartitionReader reader, int drafts)
       throws InterruptedException {
     return take(reader, drafts, true);
@@ -225,7 +225,7 @@ public abstract class IngestContractTest {
     return take(reader, drafts, false);
   }
 
-  /** The next batch that is not empty. */
+  /** Returns the next batch, which must not be empty. */
   protected static IngestBatch takeSome(PartitionReader reader, int maxDrafts)
       throws InterruptedException {
     IngestBatch batch = reader.take(maxDrafts, PATIENCE);

@@ -32,12 +32,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What every way to send a message takes, refuses and answers: one subclass for each. */
+/**
+ * Contract for every entry point that sends messages: what it accepts, rejects and returns. Each
+ * entry point has a subclass.
+ */
 public abstract class EntranceContractTest {
 
   private static final Rate MANY = Rate.perSecond(1_000_000, 1_000_000);
 
-  /** A message in the words of no entrance. */
+  /** A message, independent of the entry point. */
   public record Sent(
       String roomId, String clientId, @Nullable String type, String content, Placement placement) {
 
@@ -53,7 +56,7 @@ public abstract class EntranceContractTest {
       return new Sent(roomId, clientId, type, content, where);
     }
 
-    /** Its fields on the wire. */
+    /** Returns the message's wire fields. */
     public Map<String, Object> fields() {
       Map<String, Object> fields = new HashMap<>();
       fields.put("client_id", clientId);
@@ -69,10 +72,10 @@ public abstract class EntranceContractTest {
   }
 
   /**
-   * What the author heard.
+   * The response that the author received.
    *
-   * @param clientId which message it was said of
-   * @param retryAfter null when there was none
+   * @param clientId the client ID of the message that it refers to
+   * @param retryAfter the retry delay, or null if the response had none
    */
   public record Answer(Kind kind, String clientId, @Nullable Duration retryAfter) {
     public enum Kind {
@@ -81,40 +84,40 @@ public abstract class EntranceContractTest {
       RATE_LIMITED,
       TOO_LARGE,
       INVALID,
-      /** Not a member, or there is no such room: nobody can tell which. */
+      /**
+       * The author is not a member or the room does not exist. The two cases are indistinguishable.
+       */
       NO_SUCH_ROOM
     }
   }
 
-  /** An author at an open entrance. */
+  /** An author connected to an entry point. */
   public interface Entrance extends AutoCloseable {
 
-    /** A new room of which the author is a member. */
+    /** Creates a room that the author is a member of. */
     RoomId ownRoom();
 
-    /** A new room of somebody else. */
+    /** Creates a room that the author is not a member of. */
     RoomId foreignRoom();
 
     Answer send(Sent message);
 
-    /** What is stored of a room. */
+    /** Returns the stored messages of a room. */
     List<Message> history(RoomId room);
 
     @Override
     void close();
   }
 
-  /**
-   * How long messages may take to be stored at an entrance of {@link #open(Rate, UnaryOperator)}.
-   */
+  /** The maximum queue delay of an entry point from {@link #open(Rate, UnaryOperator)}. */
   protected static final Duration MAX_QUEUE_DELAY = Duration.ofMillis(500);
 
-  /** One that takes what it can; may be shared. */
+  /** Opens an entry point with generous limits. It may be shared. */
   protected abstract Entrance open();
 
   /**
-   * @param messages how fast an author may send
-   * @param front what stands in place of the ingest log
+   * @param messages the author's message rate limit
+   * @param front replaces the ingest log
    */
   protected abstract Entrance open(Rate messages, UnaryOperator<IngestLog> front);
 

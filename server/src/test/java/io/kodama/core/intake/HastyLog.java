@@ -11,8 +11,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A log that acks after a millisecond, before anything is stored, as a broker does, with a store
- * behind it that takes one draft in a few.
+ * A log that acks after a millisecond, before anything is stored, as a broker does. The store
+ * behind it takes only one draft every few milliseconds.
  */
 public final class HastyLog implements IngestLog {
 

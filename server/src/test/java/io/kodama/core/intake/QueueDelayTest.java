@@ -21,7 +21,7 @@ class QueueDelayTest {
   private long nanos = 42;
   private final QueueDelay delay = new QueueDelay(1, LIMIT, Duration.ofSeconds(1), () -> nanos);
 
-  /** What was let in and is not stored yet, oldest first. */
+  /** Admitted drafts that are not stored yet, oldest first. */
   private final Deque<UUID> queue = new ArrayDeque<>();
 
   private int refused;
@@ -47,7 +47,7 @@ class QueueDelayTest {
     delay.arrived(new MessageKey(ROOM, USER, clientId));
   }
 
-  /** Ten seconds, a hundred turns each. */
+  /** Simulates the given time, sending and storing the given numbers of drafts every 10 ms. */
   private void run(Duration time, int sent, int stored) {
     for (long left = time.toNanos(); left > 0; left -= TICK) {
       nanos += TICK;
@@ -104,9 +104,11 @@ class QueueDelayTest {
   @Test
   void shouldNotMindADraftThatNeverComesBack() {
     assertThat(send()).isTrue();
-    queue.clear(); // whoever sent it has left, and nobody else here is in the room
+    queue
+        .clear(); // The sender disconnected, and no other connection on this gateway is in the
+                  // room.
     nanos += LIMIT.multipliedBy(3).toNanos();
-    arrive(UUID.randomUUID()); // from another gateway
+    arrive(UUID.randomUUID()); // A message from another gateway.
 
     for (int i = 0; i < 5; i++) {
       assertThat(send()).as("draft %d", i).isTrue();

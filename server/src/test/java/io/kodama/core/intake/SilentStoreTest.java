@@ -14,7 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Who sends a message does not wait for a store that says nothing. */
+/** Checks that a sender does not wait for an unresponsive store. */
 class SilentStoreTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(10);

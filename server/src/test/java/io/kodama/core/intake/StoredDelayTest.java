@@ -31,7 +31,7 @@ class StoredDelayTest {
   private final StoredDelay delay =
       new StoredDelay(1, LIMIT, store(), () -> nanos, Duration.ofSeconds(60));
 
-  /** A store of which only {@link MessageStore#stored} is asked. */
+  /** Returns a store that supports only {@link MessageStore#stored}. */
   private MessageStore store() {
     return (MessageStore)
         Proxy.newProxyInstance(

@@ -6,7 +6,7 @@ import io.kodama.model.Draft;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** An ingest log of one partition that answers as it is told. */
+/** An ingest log with one partition whose receipts come from the given function. */
 public record StubLog(Function<Draft, CompletionStage<Receipt>> answer) implements IngestLog {
 
   @Override

@@ -4,7 +4,7 @@ import io.kodama.model.RoomId;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Events for tests. */
+/** Factories for test events. */
 public final class Events {
 
   public static final RoomId ROOM = new RoomId(7);
@@ -25,7 +25,7 @@ public final class Events {
     return new LiveEvent(room, name, keep, from, data.equals("null") ? 0 : data.length(), frame);
   }
 
-  /** As it was made: {@code name=data}. */
+  /** Returns the event as {@code name=data}. */
   public static String text(LiveEvent event) {
     return new String(event.frame(), StandardCharsets.UTF_8);
   }

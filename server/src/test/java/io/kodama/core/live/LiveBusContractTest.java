@@ -11,13 +11,15 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What every way for live events does. */
+/** Contract for every live event bus. */
 public abstract class LiveBusContractTest {
 
   protected static final int MOST_NAMES = 5;
   protected static final int MOST_BYTES = 100;
 
-  /** A bus that keeps {@link #MOST_NAMES} values and {@link #MOST_BYTES} a room. */
+  /**
+   * Returns a bus that retains {@link #MOST_NAMES} values and {@link #MOST_BYTES} bytes per room.
+   */
   protected abstract LiveBus bus();
 
   private Watching watching(RoomId room) {
@@ -67,7 +69,7 @@ public abstract class LiveBusContractTest {
     publish(last("price", "1"));
     publish(Events.event(other, "heart", "2", Keep.NO, null));
     soon().until(() -> watching.heard().contains("heart=2"));
-    // What was kept meanwhile is there for who comes back.
+    // Values retained while the room was unwatched are available when it is watched again.
     bus().watch(ROOM, 1);
     soon().until(() -> watching.heard().contains("state [price=1] 0"));
   }

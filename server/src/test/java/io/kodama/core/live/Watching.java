@@ -4,7 +4,7 @@ import io.kodama.model.RoomId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes down what a server hears. */
+/** Records what a server receives from the live event bus. */
 public final class Watching implements LiveBus.Receiver {
 
   private final List<String> heard = new ArrayList<>();
@@ -24,7 +24,7 @@ public final class Watching implements LiveBus.Receiver {
     heard.add("watchers " + elsewhere);
   }
 
-  /** Everything so far, in order. */
+  /** Returns everything received so far, in order. */
   public synchronized List<String> heard() {
     return List.copyOf(heard);
   }

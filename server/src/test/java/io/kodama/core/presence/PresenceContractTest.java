@@ -23,22 +23,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** What every presence keeps. */
+/** Contract for every presence implementation. */
 public abstract class PresenceContractTest {
 
   protected static final int MAX_DEVICES = 3;
 
-  /** So long that it ends only through {@link #elapse}. */
+  /** Long enough that it ends only through {@link #elapse}. */
   protected static final Duration GRACE = Duration.ofDays(1);
 
-  /** So long that nothing here happens because a lease ended. */
+  /** Long enough that no lease expires during a test. */
   protected static final Duration LEASE = Duration.ofDays(30);
 
   protected static final UserId ALICE = new UserId(1_000_001);
   protected static final UserId BOB = new UserId(1_000_002);
   protected static final UserId CAROL = new UserId(3);
 
-  /** How long an implementation gathers the changes of one user. */
+  /** How long an implementation coalesces the changes of one user. */
   protected static final Duration COALESCED = Duration.ofMillis(200);
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -48,13 +48,13 @@ public abstract class PresenceContractTest {
 
   private long nextMarker = FIRST_MARKER;
 
-  /** A new one, which is closed after the test. */
+  /** Opens a new instance, which is closed after the test. */
   protected abstract Presence open(PresenceConfig config, int maxDevices);
 
   /** Advances the clock of every open instance and runs its timers. Does not wait for results. */
   protected abstract void advance(Duration time);
 
-  /** Lets time elapse for grace periods, and returns when those that are over have ended. */
+  /** Advances time for grace periods, and returns when the expired ones have ended. */
   protected abstract void elapse(Duration time);
 
   /** Waits until the backing store has replied to all calls so far. */
@@ -381,7 +381,9 @@ public abstract class PresenceContractTest {
     return stage.toCompletableFuture().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
   }
 
-  /** Watches as a gateway does: listens, watches, asks. */
+  /**
+   * Watches the users as a gateway does: registers a listener, watches, and queries their statuses.
+   */
   protected final Changes watching(Presence presence, UserId... users) {
     Changes changes = new Changes(presence);
     presence.onChange(changes.received::add);
@@ -390,7 +392,7 @@ public abstract class PresenceContractTest {
     return changes;
   }
 
-  /** What was told, in order. */
+  /** The received changes, in order. */
   protected final class Changes {
     private final Presence presence;
     private final List<Status> received = new CopyOnWriteArrayList<>();
@@ -407,7 +409,7 @@ public abstract class PresenceContractTest {
       return received.stream().filter(change -> change.userId().equals(user)).toList();
     }
 
-    /** Waits until the last told was this. */
+    /** Waits until the last received change has the given status. */
     public void await(boolean online) {
       eventually(() -> !all().isEmpty() && all().getLast().online() == online);
     }

@@ -43,7 +43,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** That the description of the live connection knows every frame and every code, and no other. */
+/**
+ * Checks that the AsyncAPI specification documents exactly the frames and codes of the WebSocket
+ * protocol.
+ */
 class AsyncApiTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -53,7 +56,7 @@ class AsyncApiTest {
 
   private final Description description = Description.closed("asyncapi.yaml");
 
-  /** Every frame that the server can write, under the name that it is described by. */
+  /** Returns every frame that the server can write, keyed by its name in the specification. */
   private static Map<String, List<byte[]>> serverFrames() {
     Message message =
         new Message(ROOM, 3, new MessageId(9), USER, UUID.randomUUID(), "text", "満開です 🌸", TIME);
@@ -145,7 +148,9 @@ class AsyncApiTest {
     return description.at("/components/messages/" + message + "/payload");
   }
 
-  /** The names of the messages that operations have at a pointer. */
+  /**
+   * Returns the names of the messages at the pointer within each operation that has this action.
+   */
   private Set<String> messages(String action, String pointer) {
     Set<String> names = new HashSet<>();
     for (JsonNode operation : description.at("/operations")) {
@@ -181,7 +186,7 @@ class AsyncApiTest {
     assertThat(ofServer()).isEqualTo(serverFrames().keySet());
   }
 
-  /** A frame made by a method that this test does not know would escape it. */
+  /** A frame created by a method that this test does not list would go unchecked. */
   @Test
   void shouldKnowEveryFrameThatTheServerCanWrite() {
     Set<String> written =

@@ -18,7 +18,7 @@ class ClientFrameParserTest {
     return ClientFrameParser.parse(frame.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Whatever comes is a frame or malformed, never an exception. */
+  /** Any input parses to a frame or to a malformed result, and never throws. */
   @Test
   void shouldNeverThrow() {
     Seeds.each(
@@ -41,7 +41,7 @@ class ClientFrameParserTest {
         });
   }
 
-  /** Any UTF-16 code units, controls and lone surrogates among them. */
+  /** Returns random UTF-16 code units, including control characters and lone surrogates. */
   private static String anyText(Random random) {
     return random
         .ints(random.nextInt(100), 0, Character.MAX_VALUE + 1)

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The kinds of frames that a client can send. */
+/** The frame types that a client can send. */
 final class ClientFrames {
 
   static final Set<Class<?>> ALL =

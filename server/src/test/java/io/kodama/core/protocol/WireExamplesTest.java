@@ -50,21 +50,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** That the server reads and writes the frames that {@code docs/wire} gives as examples. */
+/** Checks that the server reads and writes the example frames in {@code docs/wire}. */
 class WireExamplesTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String OF_CLIENTS = "client-frames.json";
   private static final String OF_THE_SERVER = "server-frames.json";
 
-  /** Read once: each example is a test of its own. */
+  /** Loaded once, because each example runs as a separate test. */
   private static final Description DESCRIPTION = Description.closed("asyncapi.yaml");
 
   static Stream<JsonNode> clientFrames() {
     return WireExamples.of(OF_CLIENTS);
   }
 
-  /** Those that the server writes just so, not those that clients must only be able to read. */
+  /**
+   * Returns the examples that the server writes verbatim, without those that clients must only be
+   * able to read.
+   */
   static Stream<JsonNode> writtenFrames() {
     return WireExamples.of(OF_THE_SERVER).filter(example -> example.has("frame"));
   }
@@ -94,7 +97,7 @@ class WireExamplesTest {
   void shouldWriteWhatTheServerSays(JsonNode example) throws IOException {
     JsonNode frame = example.get("frame");
 
-    // As text, because the order of its fields counts too.
+    // Compare as text, because the field order matters too.
     assertThat(JSON.readTree(written(frame)).toString()).isEqualTo(frame.toString());
   }
 
@@ -182,7 +185,7 @@ class WireExamplesTest {
     return files;
   }
 
-  /** A message has no list where there is nothing to say. */
+  /** A message omits empty lists. */
   private static JsonNode revision(JsonNode message) {
     ObjectNode revision = message.deepCopy();
     if (!revision.has("reactions")) {
@@ -277,7 +280,7 @@ class WireExamplesTest {
 
   private static Room roomData(JsonNode frame) throws JsonProcessingException {
     ObjectNode room = frame.deepCopy();
-    room.set("type", frame.get("room_type")); // the record's name for it
+    room.set("type", frame.get("room_type")); // The name of the record component.
     room.put("created_at", "2026-05-01T12:00:00.123Z");
     return WireJson.read(room, Room.class);
   }
@@ -317,7 +320,7 @@ class WireExamplesTest {
     return frames;
   }
 
-  /** The descriptions of what one side says, in {@code asyncapi.yaml}. */
+  /** Returns the schemas in {@code asyncapi.yaml} of the frames that one side sends. */
   private static List<JsonNode> described(String file) {
     Set<String> names = new TreeSet<>();
     for (JsonNode operation : DESCRIPTION.at("/operations")) {

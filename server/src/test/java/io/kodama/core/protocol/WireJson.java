@@ -33,8 +33,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The server's values as JSON by the names of their components, to hold its codec against. A new
- * field needs nothing here.
+ * Maps the server's values to JSON by their component names, as a reference for testing the codec.
+ * New fields need no change here.
  */
 final class WireJson {
 
@@ -133,12 +133,15 @@ final class WireJson {
     }
   }
 
-  /** A value of the server, from its JSON. */
+  /** Parses a server value from its JSON. */
   static <T> T read(JsonNode json, Class<T> type) throws JsonProcessingException {
     return JSON.treeToValue(json, type);
   }
 
-  /** What a client said, with its type, and without what the record keeps for answers only. */
+  /**
+   * Serializes a client frame with its type, omitting the fields that the record keeps only for
+   * responses.
+   */
   static ObjectNode write(ClientFrame frame) throws JsonProcessingException {
     ObjectNode json = (ObjectNode) JSON.readTree(JSON.writeValueAsString(frame));
     json.put("type", SnakeCaseStrategy.INSTANCE.translate(frame.getClass().getSimpleName()));

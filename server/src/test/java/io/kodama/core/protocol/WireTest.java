@@ -16,12 +16,12 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** That what one side writes is what the other reads, whatever people say. */
+/** Checks that each side reads what the other writes, for any message content. */
 class WireTest {
 
   private final FrameCodec client = new FrameCodec();
 
-  /** Every kind of character that a message may have. */
+  /** Returns random content with every kind of character that a message may contain. */
   private static String anyContent(Random random) {
     StringBuilder text = new StringBuilder();
     for (int i = random.nextInt(60); i >= 0; i--) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What every keeper of receipts must do. */
+/** Contract for every store of delivery receipts. */
 public abstract class DeliveryReceiptsContractTest {
 
   private static final RoomId ROOM = new RoomId(5);

@@ -18,7 +18,7 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** How bodies come in: invited, refused, endless, cut short. */
+/** Tests request bodies: 100 Continue, rejection, endless bodies and aborted bodies. */
 class BodiesIT {
 
   private final ApiFixture api = ApiFixture.shared();

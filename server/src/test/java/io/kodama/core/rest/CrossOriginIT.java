@@ -7,7 +7,10 @@ import io.kodama.app.api.Reply;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** That pages of an application which embeds chat can call the API, and others cannot. */
+/**
+ * Tests CORS: pages of an application that embeds the chat can call the API, and other origins
+ * cannot.
+ */
 class CrossOriginIT {
 
   private static final String SHOP = "https://shop.example";

@@ -16,7 +16,7 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What one user's slow or failing requests do to the pools that all requests share. */
+/** Tests how one user's slow or failing requests affect the pools that all requests share. */
 class FrontIT {
 
   private static final int MAX_REQUESTS = 4;

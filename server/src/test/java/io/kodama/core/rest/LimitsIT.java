@@ -25,7 +25,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Too fast, too much at once, and what is behind the API being away. */
+/** Tests rate limits, the concurrency limit and unavailable backends. */
 class LimitsIT {
 
   private static final Rate MANY = Rate.perSecond(1_000_000, 1_000_000);
@@ -36,7 +36,7 @@ class LimitsIT {
     return api.serve(ApiFixture.settings(login, rooms, messages, 256));
   }
 
-  /** Signs in, with a token that is none, as fast as can be. */
+  /** Attempts to sign in from the given address with a wrong password. */
   private Reply login(ApiClient client, String address, String username) {
     return client.exchange(
         "POST",
@@ -64,7 +64,9 @@ class LimitsIT {
     assertThat(login(client, "192.0.2.2", api.newName()).status()).isEqualTo(401);
   }
 
-  /** What costs is the hash of a password: only those who are let through to it cost one. */
+  /**
+   * Password hashing is the expensive step, and only requests that pass the rate limit reach it.
+   */
   @Test
   void shouldAnswerAThousandSignInsAtOnceForThePriceOfAFew() throws Exception {
     ApiClient client = limited(Rate.perMinute(1, 5), MANY, MANY);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Bytes to a server as no HTTP client would send them, and what came back. */
+/** Sends raw bytes that no HTTP client would send, and reads the server's response. */
 public final class RawRequest implements AutoCloseable {
 
   private final Socket socket;
@@ -49,13 +49,13 @@ public final class RawRequest implements AutoCloseable {
     text();
   }
 
-  /** Everything that comes until the server closes. */
+  /** Reads until the server closes the connection. */
   public String text() {
     ByteArrayOutputStream received = new ByteArrayOutputStream();
     try {
       socket.getInputStream().transferTo(received);
     } catch (SocketException e) {
-      // Reset instead of closed; what came before is there.
+      // The server reset the connection instead of closing it. Keep the bytes received so far.
       received.writeBytes("\n(reset)".getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -63,7 +63,7 @@ public final class RawRequest implements AutoCloseable {
     return received.toString(StandardCharsets.UTF_8);
   }
 
-  /** The first lines that come, up to an empty one. */
+  /** Reads the status line and headers, up to the first empty line. */
   public String head() {
     StringBuilder head = new StringBuilder();
     try {
@@ -80,7 +80,7 @@ public final class RawRequest implements AutoCloseable {
     return head.toString();
   }
 
-  /** The one answer of a connection that closes after it. */
+  /** Reads the only response of a connection that the server then closes. */
   public Reply reply() {
     String text = text();
     close();

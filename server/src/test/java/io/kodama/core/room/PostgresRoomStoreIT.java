@@ -293,7 +293,7 @@ class PostgresRoomStoreIT {
     assertThat(departedSince(room, NOW)).containsExactly(new Departure(room, bob, NOW));
   }
 
-  /** Leaves out the rooms of other tests. */
+  /** Filters out the rooms of other tests. */
   private static List<Departure> departedSince(RoomId room, Instant since) {
     return store.rooms.departedSince(since).stream()
         .filter(departure -> departure.roomId().equals(room))

@@ -4,7 +4,7 @@ import io.kodama.core.store.MemoryRemoteMessageStore;
 import io.kodama.core.store.postgres.StoreFixture;
 import org.junit.jupiter.api.BeforeAll;
 
-/** What holds of rooms holds where there is a remote store. */
+/** Runs the room store tests with an external message store. */
 class RoomStoreWithRemoteIT extends PostgresRoomStoreIT {
 
   @BeforeAll

@@ -8,7 +8,7 @@ import io.kodama.testing.Requires;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
-/** What holds of rooms holds where standbys list them. */
+/** Runs the room store tests with reads from standbys. */
 @Tag("system")
 @Requires(Program.POSTGRESQL)
 class RoomStoreWithStandbyIT extends PostgresRoomStoreIT {

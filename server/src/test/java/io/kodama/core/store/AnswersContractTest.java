@@ -30,8 +30,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What every store promises of messages that are more than their text: they answer others, stand in
- * threads, name people, or are quiet. One rule a test.
+ * Contract for storing message metadata: quotes, threads, mentions and quiet messages. Each test
+ * covers one rule.
  */
 public abstract class AnswersContractTest {
 
@@ -286,7 +286,7 @@ public abstract class AnswersContractTest {
     assertThat(before.hasMore()).isEqualTo(earlier.size() > limit);
   }
 
-  /** Whoever holds an old page and takes all changes after it has what a fresh read gives. */
+  /** An old page plus all later changes must equal a fresh read. */
   @Test
   void shouldBringAnOldPageToThePresentWhileOthersAnswer() {
     long seed = new Random().nextLong();

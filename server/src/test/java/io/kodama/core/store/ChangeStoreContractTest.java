@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What every store promises of messages that change, one rule a test. */
+/** Contract for every store of message changes. Each test covers one rule. */
 public abstract class ChangeStoreContractTest {
 
   private static final Instant NOW = Instant.parse("2026-05-01T12:00:00.123Z");
@@ -74,7 +74,7 @@ public abstract class ChangeStoreContractTest {
     return send(new Draft(room, user, UUID.randomUUID(), "text", content, NOW, null));
   }
 
-  /** Ann's, with a file. */
+  /** Sends a message from Ann with a file. */
   private Message send(String content, FileId file) {
     List<FileId> files = List.of(file);
     return send(
@@ -388,7 +388,7 @@ public abstract class ChangeStoreContractTest {
         .isEqualTo(new ChangePage(List.of(), 4, 4, false));
   }
 
-  /** Whoever holds an old page and takes all changes after it has what a fresh read gives. */
+  /** An old page plus all later changes must equal a fresh read. */
   @Test
   void shouldBringAnOldPageToThePresent() {
     long seed = new Random().nextLong();

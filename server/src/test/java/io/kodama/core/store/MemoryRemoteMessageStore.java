@@ -16,13 +16,13 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Messages in memory, for tests. Thread-safe. */
+/** An in-memory remote message store for tests. Thread-safe. */
 public final class MemoryRemoteMessageStore implements RemoteMessageStore {
 
   /**
-   * What was written last to a place.
+   * The latest write to a position.
    *
-   * @param message null: it was erased
+   * @param message the message, or null if it was erased
    */
   private record Written(long number, @Nullable Message message, List<GivenReaction> reactions) {
 
@@ -119,7 +119,7 @@ public final class MemoryRemoteMessageStore implements RemoteMessageStore {
     room(room).values().removeIf(written -> written.number() <= number);
   }
 
-  /** All that lies here, above the ends of rooms too. */
+  /** Returns all stored messages, including those beyond the end of their room. */
   public List<Message> all() {
     return rooms.values().stream().flatMap(room -> messages(room.values())).toList();
   }

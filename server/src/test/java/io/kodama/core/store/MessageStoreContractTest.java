@@ -24,12 +24,12 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What every store of messages promises, one rule a test. */
+/** Contract for every message store. Each test covers one rule. */
 public abstract class MessageStoreContractTest {
 
   private static final Instant NOW = Instant.parse("2026-05-01T12:00:00.123Z");
 
-  /** The stores of one installation; people and rooms may stand elsewhere than messages. */
+  /** The stores of one installation. Users and rooms may be stored separately from messages. */
   public interface Stores {
 
     UserStore users();
@@ -60,7 +60,7 @@ public abstract class MessageStoreContractTest {
     return stores().users().createAll(List.of(wanted)).getFirst().userId();
   }
 
-  /** A group; the first is its owner. */
+  /** Creates a group owned by the first member. */
   private RoomId group(List<UserId> members) {
     RoomId id = new RoomId(stores().newId());
     stores()
@@ -229,7 +229,7 @@ public abstract class MessageStoreContractTest {
             new MessagePage(matching.subList(start, start + size), matching.size() > limit, 0));
   }
 
-  /** At once, unless copies that follow answer too. */
+  /** Runs the assertion once. Stores that read from replicas override this to retry. */
   protected void soon(ThrowingRunnable assertion) throws Throwable {
     assertion.run();
   }

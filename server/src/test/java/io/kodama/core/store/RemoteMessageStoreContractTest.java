@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** What every remote store promises, one rule a test. */
+/** Contract for every external message store. Each test covers one rule. */
 public abstract class RemoteMessageStoreContractTest {
 
   private static final Instant NOW = Instant.parse("2026-05-01T12:00:00.123Z");
@@ -36,14 +36,14 @@ public abstract class RemoteMessageStoreContractTest {
   private static final UserId ANN = new UserId(1);
   private static final UserId BOB = new UserId(2);
 
-  /** Who reacted to {@link #withEverything}. */
+  /** The reactions to {@link #withEverything}. */
   public static final List<GivenReaction> GIVEN =
       List.of(new GivenReaction(BOB, "👍", 8, true), new GivenReaction(ANN, "承知", 9, false));
 
   private final RoomId room = new RoomId(IDS.incrementAndGet());
   private final RoomId other = new RoomId(IDS.incrementAndGet());
 
-  /** One that may hold messages of other rooms. */
+  /** Returns a store, which may contain messages of other rooms. */
   protected abstract RemoteMessageStore store();
 
   private static Message message(RoomId room, long seq, String content) {
@@ -56,7 +56,7 @@ public abstract class RemoteMessageStoreContractTest {
     return new Message(room, seq, id, user, clientId, "text", content, NOW.plusMillis(seq));
   }
 
-  /** The same message in another place. */
+  /** Returns the same message with another sequence number. */
   private static Message moved(Message message, long seq) {
     return message(message.roomId(), seq, message.userId(), message.clientId(), message.content());
   }
@@ -65,7 +65,7 @@ public abstract class RemoteMessageStoreContractTest {
     return LongStream.rangeClosed(from, to).mapToObj(seq -> message(room, seq, "m" + seq)).toList();
   }
 
-  /** With all that a message can have besides its text. */
+  /** Adds every optional field to a text message. */
   public static Message withEverything(Message text, long rev) {
     return text.with(
             new Placement(1L, 2L, true, true),
@@ -178,7 +178,7 @@ public abstract class RemoteMessageStoreContractTest {
     }
   }
 
-  /** However a store divides a long room, nobody notices. */
+  /** How the store partitions a long room must not be visible to callers. */
   @Test
   void shouldReadOnInALongRoom() {
     for (long middle : new long[] {1_000, 10_000, 100_000, 1_000_000, 4_000_000_000L}) {
@@ -261,7 +261,7 @@ public abstract class RemoteMessageStoreContractTest {
     assertThat(store().find(List.of(), Map.of())).isEmpty();
   }
 
-  /** What lies above a room's end came to no commit. */
+  /** Messages beyond the end of a room were never committed. */
   @Test
   void shouldFindNothingAboveTheEndOfARoom() {
     List<Message> messages = messages(room, 1, 4);
@@ -304,7 +304,7 @@ public abstract class RemoteMessageStoreContractTest {
         .containsExactlyInAnyOrder(messages.get(0), messages.get(3));
   }
 
-  /** A write that was held up does not bring a text back; a message may move there later. */
+  /** A delayed write must not restore erased text, but a later write may reuse the position. */
   @Test
   void shouldKeepAPlaceErasedUntilSomethingIsPutThereAfterwards() {
     Message message = message(room, 1, "text");

@@ -132,7 +132,7 @@ class PostgresUserStoreIT {
     }
   }
 
-  /** A server of the version before writes no search keys, and leaves old ones with a new name. */
+  /** The previous version writes no search keys, and leaves a stale key after a rename. */
   @Test
   void shouldFindWhatAServerOfTheVersionBeforeWrote() {
     store.users.createAll(List.of(named("ann", "Ann"), named("bob", "Bob")));

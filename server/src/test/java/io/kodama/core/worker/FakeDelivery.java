@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Writes down the hints, and fails when told to. */
+/** Records delivery hints, and fails on demand. */
 final class FakeDelivery implements Delivery {
 
   final List<Message> hints = new CopyOnWriteArrayList<>();

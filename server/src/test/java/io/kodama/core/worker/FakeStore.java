@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A store in memory that keeps order and drops duplicates, and fails when told to. */
+/** An in-memory message store that preserves order, drops duplicates and fails on demand. */
 final class FakeStore implements MessageStore {
 
   static final String POISON = "poison";

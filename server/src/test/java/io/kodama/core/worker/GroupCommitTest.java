@@ -32,7 +32,7 @@ class GroupCommitTest {
     metrics.close();
   }
 
-  /** The batch of a partition, on a thread of its own as partitions have. */
+  /** Commits the batch of one partition on a separate thread, as each partition does. */
   private CompletableFuture<Optional<Done>> commit(List<Draft> batch) {
     CompletableFuture<Optional<Done>> answer = new CompletableFuture<>();
     Thread.ofVirtual()
@@ -47,10 +47,10 @@ class GroupCommitTest {
     return answer;
   }
 
-  /** Batches that gather, in the order given, while one draft of another room is being stored. */
+  /** Queues the batches in order while one draft of another room is being stored. */
   private List<CompletableFuture<Optional<Done>>> gathered(List<List<Draft>> batches) {
     List<CompletableFuture<Optional<Done>>> answers = new ArrayList<>();
-    synchronized (store) { // which holds up whoever stores
+    synchronized (store) { // Holding the monitor blocks any thread that appends.
       CompletableFuture<Optional<Done>> first = commit(batch(99, 1));
       await().until(() -> group.isCommitting() && group.waiting() == 0);
       for (List<Draft> batch : batches) {

@@ -49,7 +49,7 @@ class WorkerTest {
           metrics);
   private final AtomicLong nanos = new AtomicLong();
 
-  /** Completes with the time for which a closing worker wants to keep reading. */
+  /** Completes with how long a closing worker intends to keep reading. */
   private final CompletableFuture<Duration> handoverWait = new CompletableFuture<>();
 
   private volatile CompletableFuture<Void> handoverEnd = CompletableFuture.completedFuture(null);
@@ -245,7 +245,7 @@ class WorkerTest {
     }
   }
 
-  /** Waits until the worker has completed a balancing round with the current roster. */
+  /** Waits until the worker has completed a balancing round with the current list of workers. */
   private void awaitBalancing() {
     int asked = roster.asked.get();
     await().until(() -> roster.asked.get() > asked + 1);

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What an application's own backend does, and the server in numbers. */
+/** Tests the provisioning API for application backends, and server statistics. */
 class AdministrationIT {
 
   private final ApiFixture api = ApiFixture.shared();

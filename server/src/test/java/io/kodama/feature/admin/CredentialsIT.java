@@ -37,7 +37,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Every kind of credential against every way in which its owner or its issuer loses access. */
+/**
+ * Tests every kind of credential against every way in which its owner or issuer can lose access.
+ */
 class CredentialsIT {
 
   private static final String NEW_PASSWORD = "staple in the rain";
@@ -61,7 +63,7 @@ class CredentialsIT {
     REMOVAL
   }
 
-  /** The user acts from a separate session, which stays valid. */
+  /** Revokes a user's credentials. The user acts from a separate session, which stays valid. */
   private void revoke(Person user, Revocation how) {
     String path = "/admin/users/" + user.id();
     Map<String, String> passwords =
@@ -120,7 +122,7 @@ class CredentialsIT {
     return added;
   }
 
-  /** For a file in a direct room, which a removed user does not leave. */
+  /** Issues a link to a file in a direct room, which a deleted user does not leave. */
   private void fileLink(String name, Person user, Map<String, String> caller) {
     RoomId room = api.direct(user, api.person());
     byte[] bytes = "minutes".getBytes(StandardCharsets.UTF_8);
@@ -134,7 +136,10 @@ class CredentialsIT {
     issued.put(name, () -> api.client.status(url, Map.of()) == 200);
   }
 
-  /** A common password is rejected only for a valid link, and does not use it up. */
+  /**
+   * Issues a reset link. The check submits a common password, which is rejected as such only for a
+   * valid link and does not consume it.
+   */
   private void resetLink(String name, String issuer, Person user) {
     String code =
         api.client.call(issuer, "POST", "/admin/users/" + user.id() + "/reset").text("code");

@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** People as administrators see and change them. */
+/** Tests user administration. */
 class PeopleIT {
 
   private final ApiFixture api = ApiFixture.shared();
@@ -208,7 +208,7 @@ class PeopleIT {
                   .status())
           .isEqualTo(404);
       assertThat(api.admin().get("/admin/users").each("users", "user_id")).doesNotContain(ann.id());
-      // The name is free again.
+      // The username is available again.
       Map<String, String> again =
           Map.of("username", ann.username(), "password", ApiFixture.PASSWORD);
       assertThat(api.client.call(null, "POST", "/auth/register", again).status()).isEqualTo(201);

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Which account {@code POST /admin/users} returns for a username and an external id. */
+/** Tests which account {@code POST /admin/users} returns for a username and an external ID. */
 class ProvisioningIT {
 
   private final ApiFixture api = ApiFixture.shared();

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What administrators choose for the whole server, and what its files say instead. */
+/**
+ * Tests the server-wide settings that administrators change, and their overrides in the
+ * configuration.
+ */
 class SettingsIT {
 
   private static final TeamChoices CLOSED =

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What people notice of the store that files lie in, on its good days and its bad ones. */
+/** Tests the file API with an S3 blob store, both healthy and failing. */
 @Tag("system")
 class FilesElsewhereIT {
 
@@ -179,7 +179,7 @@ class FilesElsewhereIT {
     assertThat(absent.headers().firstValue("Retry-After")).isPresent();
   }
 
-  /** More than the API has places for; all others go on. */
+  /** Sends more requests than the API has slots for. Other requests must still succeed. */
   @Test
   void shouldHoldUpNobodyElse() throws Exception {
     String link = link(sent("hello"));

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Files, from their sender to everybody else. */
+/** Tests file uploads and downloads. */
 public class FilesIT {
 
   private final ApiFixture api = ApiFixture.shared();
@@ -155,7 +155,7 @@ public class FilesIT {
     assertThat(sent("small.png", picture(300, 200)).has("preview")).isFalse();
   }
 
-  /** A kilobyte that says it is a hundred thousand pixels wide and high. */
+  /** A decompression bomb: one kilobyte that declares 100,000 by 100,000 pixels. */
   @Test
   void shouldStandAPictureThatUnpacksToGigabytes() throws Exception {
     byte[] bomb = picture(400, 300);
@@ -274,7 +274,7 @@ public class FilesIT {
     }
   }
 
-  /** Their bytes begin to arrive before it is their turn. */
+  /** A later upload's bytes start to arrive before its request is handled. */
   @Test
   void shouldTakeFilesThatFollowEachOtherOnOneConnection() throws Exception {
     String content =
@@ -401,7 +401,7 @@ public class FilesIT {
     assertThat(bob.get("/rooms/" + room + "/files").json().get("files")).isEmpty();
   }
 
-  /** Ends with a failure, as a phone does that loses its network. */
+  /** Returns a stream that fails after the bytes, like a phone that loses its network. */
   private static InputStream breaking(byte[] bytes) {
     return new SequenceInputStream(
         new ByteArrayInputStream(bytes),

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files that go from a folder to a store, and back. */
+/** Tests migrating files between a directory and an S3 store. */
 @Tag("system")
 class MovedFilesIT {
 

@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** How much room files take, whichever way they come and go. */
+/** Tests storage usage accounting for every way that files are added and removed. */
 class PostgresFileFigureStoreIT {
 
   private static final Quota OF_PERSON = new Quota(0, 100);

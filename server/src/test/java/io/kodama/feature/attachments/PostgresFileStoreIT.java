@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How long files stay that no message has, or no longer. */
+/** Tests how long unattached and removed files are retained. */
 class PostgresFileStoreIT {
 
   private final StoreFixture store = new StoreFixture();
@@ -104,7 +104,10 @@ class PostgresFileStoreIT {
     assertThat(vault.find(file)).isEmpty();
   }
 
-  /** A backup of the database from before names it, and the files are copied after that. */
+  /**
+   * An earlier database backup still references the file, and the files are copied after the
+   * database.
+   */
   @Test
   void shouldLeaveTheBytesOfRemovedFilesForAWhile() throws IOException {
     FileId file = sent();
@@ -118,7 +121,7 @@ class PostgresFileStoreIT {
     assertThat(vault.find(file)).isEmpty();
   }
 
-  /** As when the process dies, or the disk fails, while the bytes are on their way. */
+  /** Simulates a process crash or a disk failure during the upload. */
   @Test
   void shouldLeaveNothingThatAMessageCouldNameWhenItsBytesAreNotKept() throws IOException {
     FileId next = new FileId(store.ids.get() + 1);

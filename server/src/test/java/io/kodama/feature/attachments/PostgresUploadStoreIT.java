@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is kept of files that arrive in parts, and for how long. */
+/** Tests what is stored of resumable uploads, and for how long. */
 class PostgresUploadStoreIT {
 
   private final StoreFixture fixture = new StoreFixture();
@@ -84,7 +84,7 @@ class PostgresUploadStoreIT {
     }
   }
 
-  /** One letter at a time; before each something happens. */
+  /** Returns a stream that yields one byte per read, and runs the action before each read. */
   private static InputStream letters(String text, Runnable before) {
     InputStream all = bytes(text);
     return new InputStream() {

@@ -30,7 +30,7 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** How much of files people and the server may keep. */
+/** Tests the storage quotas of users and of the server. */
 class QuotasIT {
 
   private static final int QUOTA = 100_000;

@@ -70,7 +70,10 @@ class SlowDownloadIT {
     }
   }
 
-  /** The fifth field of a socket begins with what it holds to be sent. */
+  /**
+   * Returns the largest send queue of the sockets on the port. The fifth field of each line starts
+   * with the queue size.
+   */
   private static long queuedBytes(int port) throws IOException {
     List<String> sockets = new ArrayList<>();
     for (Path list : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Files that take several requests, as any client of tus sends them. */
+/** Tests resumable uploads with the tus protocol. */
 public class UploadsIT {
 
   private static final String BYTES = "application/offset+octet-stream";
@@ -45,7 +45,7 @@ public class UploadsIT {
         + ",filetype dGV4dC9odG1s";
   }
 
-  /** A request with headers, one after the other: name, value. */
+  /** Sends a tus request. The headers are given as alternating names and values. */
   private Reply tus(
       Person person, String method, String target, @Nullable Object body, String... headers) {
     Map<String, String> all = new HashMap<>(ApiClient.authorization(person.token()));
@@ -80,7 +80,7 @@ public class UploadsIT {
     return header(tus(ann, "HEAD", upload, null), "Upload-Offset");
   }
 
-  /** What the file is that an upload became. */
+  /** Downloads the file that a completed upload produced. */
   private String content(Reply reply) {
     String target = Api.BASE + "/files/" + header(reply, "Kodama-File-Id");
     HttpRequest request =
@@ -221,8 +221,8 @@ public class UploadsIT {
   }
 
   /**
-   * Sends the beginning of a body and then stalls, like a phone that changed networks. Returns once
-   * the server has read it into a draft, because an earlier {@code HEAD} would discard those bytes.
+   * Sends the start of a body and then stalls, like a phone that changed networks. Returns once the
+   * server has read the bytes into a draft, because an earlier {@code HEAD} would discard them.
    */
   private RawRequest hanging(String upload, int length, String beginning) throws IOException {
     Path probe = api.vault.newDraft();
@@ -271,7 +271,10 @@ public class UploadsIT {
     assertThat(content(send(upload, 4, "456789"))).isEqualTo("0123456789");
   }
 
-  /** Two servers of a cluster: the newer request wins, though the other one knows nothing of it. */
+  /**
+   * With two servers in a cluster, the newer request wins even though the other server is unaware
+   * of it.
+   */
   @Test
   void shouldGoOnAtAnotherServer() throws IOException {
     Rate many = Rate.perSecond(1000, 1000);

@@ -17,12 +17,12 @@ import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** A downloaded archive: its files by name. */
+/** A downloaded ZIP archive, with its files by name. */
 record Archive(Map<String, byte[]> files) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Somebody's download. */
+  /** Downloads an archive as a user. */
   static Archive of(Person person, String path) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(person.client().base() + Api.BASE + path))

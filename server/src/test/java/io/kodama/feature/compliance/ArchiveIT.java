@@ -14,7 +14,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What people take along, and what is kept of them under a legal hold. */
+/** Tests personal data export and legal holds. */
 class ArchiveIT {
 
   private static final String HOSTILE = "\"],\n=cmd|'/C calc'!A0 <script>../../x\u2028{";
@@ -131,7 +131,7 @@ class ArchiveIT {
     assertThat(api.admin().delete("/admin/holds/" + ofAnn).status()).isEqualTo(204);
   }
 
-  /** A file that a message took up, so that it is the room's. */
+  /** Uploads a file and attaches it to a message in the room. */
   private String file(Person sender, String name) {
     String id =
         sender.post("/rooms/" + room + "/files?name=" + name, "bytes of " + name).text("file_id");

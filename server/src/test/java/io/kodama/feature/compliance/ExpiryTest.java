@@ -19,7 +19,7 @@ class ExpiryTest {
 
   private static final Instant NOW = Instant.parse("2026-05-01T12:00:00Z");
 
-  /** Rooms with so many steps of work each. */
+  /** A store whose rooms each need a given number of expiry steps. */
   private static final class Work implements RetentionStore {
     private final Map<RoomId, Integer> left = new LinkedHashMap<>();
     private final List<Long> done = new ArrayList<>();

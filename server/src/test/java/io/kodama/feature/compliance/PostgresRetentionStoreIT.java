@@ -43,7 +43,7 @@ class PostgresRetentionStoreIT {
   private static final int DAYS = 30;
   private static final Instant LATER = NOW.plus(Duration.ofDays(DAYS + 10));
 
-  /** What is written now is still kept then. */
+  /** Messages written at this time are still retained at {@code LATER}. */
   private static final Instant RECENT = LATER.minus(Duration.ofDays(1));
 
   private final StoreFixture store = new StoreFixture();
@@ -126,7 +126,7 @@ class PostgresRetentionStoreIT {
     assertThat(send(LATER, "next").seq()).isEqualTo(sent.seq() + 1);
   }
 
-  /** Who holds an old page and takes all changes has what a fresh read gives. */
+  /** An old page plus all later changes must equal a fresh read. */
   @Test
   void shouldReachWhoHoldsOldPages() {
     Message thread = send(NOW, "thread");
@@ -185,7 +185,7 @@ class PostgresRetentionStoreIT {
     assertThat(store.rooms.membership(room, ben).orElseThrow().readSeq()).isEqualTo(7);
   }
 
-  /** Nobody pages back through a million empty places. */
+  /** Clients must not have to page back through a million expired messages. */
   @Test
   void shouldLetTheHistoryBeginAfterWhatExpired() {
     for (int i = 0; i < 30; i++) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** How long rooms keep their messages, and who says so. */
+/** Tests the retention period of rooms and the permission to change it. */
 class RetentionIT {
 
   private final ApiFixture api = ApiFixture.shared();

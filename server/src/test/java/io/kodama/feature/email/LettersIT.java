@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Links that go by e-mail. */
+/** Tests invitation, registration and password reset emails. */
 class LettersIT {
 
   private static final Pattern LINK =
@@ -74,7 +74,7 @@ class LettersIT {
     return api.client.call(null, "POST", path, body);
   }
 
-  /** Somebody with an address of their own. */
+  /** Assigns the user a unique email address and returns it. */
   private String withAddress(Person person) {
     String address = person.username() + "@office.example";
     api.admin().patch("/admin/users/" + person.id(), Map.of("email", address));

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Limits of the email queue. */
+/** Tests the limits of the email queue. */
 class PostgresLetterStoreIT {
 
   private static final Duration HOUR = Duration.ofHours(1);

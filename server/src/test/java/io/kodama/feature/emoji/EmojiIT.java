@@ -23,7 +23,7 @@ import javax.imageio.ImageIO;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The server's own emoji. */
+/** Tests custom emoji. */
 class EmojiIT {
 
   private final ApiFixture api = ApiFixture.shared();

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What each export format contains. */
+/** Tests the contents of each export format. */
 @Tag("system")
 class ExportFormatsIT {
 

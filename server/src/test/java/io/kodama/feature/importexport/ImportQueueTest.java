@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The queue of imports and the uploads in it. */
+/** Tests the import queue and its uploads. */
 class ImportQueueTest {
 
   private final Map<Long, Run> stored = new ConcurrentHashMap<>();

@@ -34,13 +34,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An import recognizes its file, and counts and names whatever it skips. */
+/** Checks that an import detects the file format, and counts and lists everything it skips. */
 @Tag("system")
 class ImportReportIT {
 
   private static final String LOG = "{\"level\":\"info\",\"type\":\"user\",\"msg\":\"hello\"}";
 
-  /** As release 2 wrote it: no mentions, settings or profiles. */
+  /** An export as written by release 2, without mentions, settings or profiles. */
   private static final String OLD_KODAMA =
       """
       {"type":"kodama","kodama":{"version":1}}
@@ -238,7 +238,7 @@ class ImportReportIT {
     for (int seed = 0; seed < (System.getProperty("long") == null ? 4 : 60); seed++) {
       Random random = new Random(seed);
       ByteArrayOutputStream mutated = new ByteArrayOutputStream();
-      // New ids, so that the records of earlier seeds do not hide those of this one.
+      // Use new IDs so that the records of earlier seeds do not hide those of this seed.
       String export =
           seed % 2 == 0
               ? own.replaceAll("\"(\\d{7})\"", "\"$1-" + seed + "\"")

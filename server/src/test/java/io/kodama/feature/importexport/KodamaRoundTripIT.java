@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An export of one Kodama server, imported into another. */
+/** Tests exporting one Kodama server and importing the result into another. */
 @Tag("system")
 class KodamaRoundTripIT {
 

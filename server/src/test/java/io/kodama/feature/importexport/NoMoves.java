@@ -12,7 +12,9 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 
-/** Brings nothing: {@code PageMovesIT} has a whole server. */
+/**
+ * A stub that imports nothing. {@code PageMovesIT} tests imports and exports against a real server.
+ */
 public final class NoMoves implements Moves {
 
   @Override

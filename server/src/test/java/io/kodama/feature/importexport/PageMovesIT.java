@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an administrator brings in the page, and members take along. */
+/** Tests imports by administrators and exports by members through the routes of the web app. */
 @Tag("system")
 class PageMovesIT {
 

@@ -128,7 +128,7 @@ final class TestTeam implements AutoCloseable {
     return new ExportStore(stores.database()).accounts(List.of(user)).getFirst();
   }
 
-  /** The first member is the owner. */
+  /** Creates a room. The first member is the owner. */
   RoomId room(RoomType type, @Nullable String name, List<UserId> members) {
     RoomId room = new RoomId(id());
     stores.rooms().create(new NewRoom(room, type, name, members.getFirst(), members, now()));
@@ -207,7 +207,7 @@ final class TestTeam implements AutoCloseable {
     return all;
   }
 
-  /** Describes everything that an export must preserve, with usernames in place of ids. */
+  /** Describes everything that an export must preserve, with usernames in place of IDs. */
   List<String> snapshot() {
     List<String> lines = new ArrayList<>();
     lines.add(stores.settings().read().toString());

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A bot on a live connection of a whole server. */
+/** Tests a bot's WebSocket connection to a real server. */
 @Tag("system")
 class BotConnectionIT {
 

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Programs with accounts, which a real server over HTTP plays here. */
+/** Tests bots, using a real HTTP server as the bot's endpoint. */
 class BotsIT {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -140,7 +140,7 @@ class BotsIT {
         "client_id", UUID.randomUUID().toString(), "content", content, "buttons", buttons);
   }
 
-  /** The message with a place in the room, once it is there. */
+  /** Waits for the message with this sequence number and returns it. */
   private JsonNode said(int seq) {
     await().until(() -> ann.get(path + "/messages/" + seq).status() == 200);
     return ann.get(path + "/messages/" + seq).json();
@@ -270,7 +270,7 @@ class BotsIT {
     assertThat(asked).hasSize(1);
   }
 
-  /** This server may call 127.0.0.1, and nothing else that is not public. */
+  /** This server may call 127.0.0.1, but no other private address. */
   @Test
   void shouldCallNothingThatIsNotPublicUnlessToldTo() throws IOException {
     String bot = "/admin/bots/" + bot("/").id();

@@ -23,7 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
-/** Who may come, and by which invitation. */
+/** Tests registration policies and invitations. */
 class InvitesIT {
 
   private final ApiFixture api = ApiFixture.shared();
@@ -100,7 +100,7 @@ class InvitesIT {
     assertThat(register(server, api.newName(), "nonsense").code()).isEqualTo("invite_invalid");
     assertThat(register(server, api.newName(), code).status()).isEqualTo(201);
     assertThat(server.call(null, "GET", "/invites/" + code).text("name")).isEqualTo("Hanami");
-    // Also where everybody may come: whoever was sent a link wants to know that it is dead.
+    // Also with open registration: a user who received a link needs to know that it is invalid.
     assertThat(register(api.client, api.newName(), "nonsense").code()).isEqualTo("invite_invalid");
   }
 
@@ -165,7 +165,7 @@ class InvitesIT {
     assertThat(bob.post("/invites/" + code + "/accept").status()).isEqualTo(204);
     assertThat(api.person().post("/invites/" + code + "/accept").status()).isEqualTo(404);
 
-    // Who was sent away does not come back by it.
+    // A removed member cannot rejoin with the same invitation.
     assertThat(ann.delete("/rooms/" + room + "/members/" + bob.id()).status()).isEqualTo(204);
     assertThat(bob.post("/invites/" + code + "/accept").status()).isEqualTo(204);
     assertThat(bob.get("/rooms/" + room).status()).isEqualTo(404);

@@ -23,7 +23,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** By what right people make accounts. */
+/** Tests the grants that allow users to register. */
 class PostgresInviteStoreIT {
 
   private static final TokenHash CODE = new TokenHash("hash of a code");
@@ -66,7 +66,7 @@ class PostgresInviteStoreIT {
     assertThat(invites.list(ann, NOW)).isEmpty();
   }
 
-  /** Otherwise a server that is closed from its first start on could never be used. */
+  /** Otherwise a server with closed registration from its first start could never be used. */
   @Test
   void shouldLetInWhoeverComesFirstAndNobodyAfter() {
     assertThat(come(new Admission.First()))

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Assistants, by the clients of the protocol's own library in both of its kinds. */
+/** Tests the MCP endpoint with the official client library, in both protocol versions. */
 public class AssistantsIT {
 
   private static final ObjectMapper JSON = new JsonMapper();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Where notifications reach a user, and which are wanted. */
+/** Tests push subscriptions and notification preferences. */
 class DevicesIT {
 
   private static final String POINT =

@@ -53,7 +53,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
-/** A notifier on a database of its own, with a service that remembers. */
+/** A notifier with its own database and a recording push service. */
 final class NotifierFixture implements AutoCloseable {
 
   static final DeviceId PHONE = new DeviceId("phone");
@@ -181,7 +181,7 @@ final class NotifierFixture implements AutoCloseable {
     return started;
   }
 
-  /** Decides when told to, in place of a notifier that is stopped. */
+  /** Returns a decider that the test runs manually, in place of a stopped notifier. */
   Decider decider() {
     return new Decider(
         new Follower(database, Purpose.PUSH),
@@ -203,7 +203,7 @@ final class NotifierFixture implements AutoCloseable {
     notifier = start();
   }
 
-  /** New users with a phone each, and something else that is connected. */
+  /** Creates users who each have a phone subscribed to push and a connected laptop. */
   List<UserId> people(int count) {
     List<UserId> people =
         users
@@ -224,7 +224,7 @@ final class NotifierFixture implements AutoCloseable {
     return new Session(user, new DeviceId("laptop"), "gateway", user.value());
   }
 
-  /** From now on nothing of theirs is connected. */
+  /** Disconnects all devices of these users. */
   void leave(List<UserId> people) {
     people.forEach(user -> presence.disconnect(laptop(user)));
     await()
@@ -257,7 +257,7 @@ final class NotifierFixture implements AutoCloseable {
     return room;
   }
 
-  /** Several are stored together, as nobody can then be told of the first alone. */
+  /** Stores the messages in one batch, so that the first cannot be notified on its own. */
   void say(RoomId room, UserId writer, String... contents) {
     messages.append(
         Arrays.stream(contents)

@@ -31,9 +31,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Who is notified of what. Devices have half a second to say that they have a message, and two
- * notifications of a room are a second apart. That somebody hears nothing is seen by a message that
- * comes later and is told. The tests advance the clock and run the notifier.
+ * Tests who is notified of which messages. Devices have half a second to confirm delivery, and two
+ * notifications for a room are a second apart. The absence of a notification is verified with a
+ * later message that is notified. The tests advance the clock and run the notifier.
  */
 class NotifierIT {
 
@@ -53,13 +53,13 @@ class NotifierIT {
     return fixture.service.asked.stream().filter(n -> n.userId().equals(user)).toList();
   }
 
-  /** Waits until somebody was told so often, and returns the last. */
+  /** Waits until the user has the given number of notifications, and returns the last. */
   private static Notification awaitTold(UserId user, int times) {
     fixture.runUntil(() -> told(user).size() >= times);
     return told(user).getLast();
   }
 
-  /** Everything that was written in the room until now is decided, sent and settled. */
+  /** Waits until all messages sent to the room so far are decided, sent and settled. */
   private static void awaitQuiet(RoomId room, UserId writer, UserId witness) {
     int before = told(witness).size();
     fixture.say(room, writer, "@" + name(witness) + " are you there?");
@@ -88,7 +88,7 @@ class NotifierIT {
 
   @Test
   void shouldTellAtOnceAndOnceWhoHasNoLiveDevice() {
-    // Devices have three seconds, and the pause is over long before.
+    // Devices have three seconds, and the pause ends long before that.
     NotifierFixture other = NotifierFixture.manual(Duration.ofSeconds(3), Duration.ofMillis(100));
     try (other) {
       List<UserId> people = other.people(3);
@@ -101,7 +101,7 @@ class NotifierIT {
       other.runUntil(() -> !other.service.asked.isEmpty());
       assertThat(other.service.asked).extracting(Notification::userId).containsExactly(away);
       other.runUntil(() -> other.service.asked.size() > 1);
-      // whatever else was decided with it would be sent before this
+      // Any other notification decided in the same batch would be sent before this one.
       other.say(other.room(RoomType.DIRECT, List.of(live, away)), live, "I am");
       other.runUntil(() -> other.service.asked.size() > 2);
       assertThat(other.service.asked)
@@ -238,7 +238,7 @@ class NotifierIT {
     fixture.service.answers.clear();
     fixture.say(room, people.get(0), "first");
     awaitTold(people.get(1), 1);
-    // decided half a second later, and held back by the pause of a second
+    // Decided half a second later, and held back by the one-second pause.
     fixture.say(room, people.get(0), "second");
     fixture.rooms.advanceReads(List.of(new ReadMark(room, people.get(1), 2)));
 

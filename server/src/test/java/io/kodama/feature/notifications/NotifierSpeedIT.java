@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * How soon people are notified, and how many. Prints what it measures; what it asserts holds on a
- * machine that is busy with other things, too.
+ * Measures notification latency and throughput. Prints the measurements. The assertions also hold
+ * on a loaded machine.
  */
 @Tag("long")
 class NotifierSpeedIT {
@@ -31,7 +31,7 @@ class NotifierSpeedIT {
   private static final int ROOMS = 100;
   private static final int MEMBERS = 200;
 
-  /** The last is measured, when the code has been compiled. */
+  /** Only the last round is measured, after JIT warm-up. */
   private static final int ROUNDS = 3;
 
   @Test
@@ -75,7 +75,10 @@ class NotifierSpeedIT {
     return rooms;
   }
 
-  /** From before a message was stored until a push service was asked, sorted. */
+  /**
+   * Returns the sorted latencies from before a message was stored until the push service was
+   * called.
+   */
   private static List<Long> millis(
       String whom, List<RoomId> rooms, Map<RoomId, Long> said, Map<RoomId, Long> asked) {
     List<Long> sorted =

@@ -14,13 +14,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Remembers what it is given, and answers as told; accepts when told nothing. */
+/**
+ * A push service that records its calls and returns queued outcomes. It accepts if none is queued.
+ */
 final class RecordingService implements PushService {
 
   final List<Notification> asked = new CopyOnWriteArrayList<>();
   final List<Subscription> devices = new CopyOnWriteArrayList<>();
 
-  /** When it was first asked about each room, by {@link System#nanoTime}. */
+  /** The time of the first call for each room, from {@link System#nanoTime}. */
   final Map<RoomId, Long> askedNanos = new ConcurrentHashMap<>();
 
   final Queue<PushOutcome> answers = new ConcurrentLinkedQueue<>();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What happened in a room besides its messages. */
+/** Tests room events: joins, departures and renames. */
 class EventsIT {
 
   private final ApiFixture api = ApiFixture.shared();
@@ -23,7 +23,7 @@ class EventsIT {
     return reply.json();
   }
 
-  /** One event as a line: after which message, what, who, by whom, the name. */
+  /** Formats each event as a line: preceding message, kind, user, actor and room name. */
   private static List<String> lines(JsonNode page) {
     List<String> lines = new ArrayList<>();
     page.get("events")

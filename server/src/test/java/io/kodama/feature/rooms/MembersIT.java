@@ -17,7 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Coming, going and roles, besides who may do it, which is {@link AuthorisationIT}'s. */
+/** Tests joining, leaving and role changes. {@link AuthorisationIT} covers the permissions. */
 class MembersIT {
 
   private final ApiFixture api = ApiFixture.shared();

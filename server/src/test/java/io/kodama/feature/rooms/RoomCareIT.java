@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Rooms as their owners and administrators of the server look after them. */
+/** Tests room administration by room owners and server administrators. */
 class RoomCareIT {
 
   private final ApiFixture api = ApiFixture.shared();

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Making, listing, renaming and deleting rooms; finding channels. */
+/** Tests creating, listing, renaming and deleting rooms, and channel search. */
 class RoomsIT {
 
   private final ApiFixture api = ApiFixture.shared();

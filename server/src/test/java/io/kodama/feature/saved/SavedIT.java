@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Messages that people keep for later. */
+/** Tests saved messages. */
 class SavedIT {
 
   private final ApiFixture api = ApiFixture.shared();

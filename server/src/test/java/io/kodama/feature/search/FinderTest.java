@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Queries from the parser, through a real index, to the matches in a message. */
+/** Tests search from the query parser, through a real index, to the matches in a message. */
 class FinderTest {
 
   private static final RoomId ROOM = new RoomId(5);
@@ -235,7 +235,7 @@ class FinderTest {
     Path previous = Files.move(folder.resolve("lucene-2-0"), folder.resolve("lucene-1-0"));
     store.rooms.clear();
     store.say(ROOM, "NullPointerException");
-    store.pause(); // No index can catch up.
+    store.pause(); // Prevents any index from catching up.
 
     try (Indexes indexes = Indexes.open(new LuceneShelf(folder), store, new Metrics())) {
       Finder finder = new Finder(store, indexes::answering);

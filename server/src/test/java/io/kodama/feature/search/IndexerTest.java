@@ -46,7 +46,7 @@ class IndexerTest {
         .toList();
   }
 
-  /** Returns a pace whose pauses take no real time. */
+  /** Returns a throttle whose pauses take no real time. */
   private static Pace pace(double load) {
     AtomicLong nanos = new AtomicLong();
     return new Pace(() -> load, nanos::get, nanos::addAndGet);
@@ -92,7 +92,7 @@ class IndexerTest {
     with(index -> assertThat(found(index, "plum")).containsExactly(5001L));
   }
 
-  /** More than is read at once, with changes of messages that are read first or last. */
+  /** Uses more messages than one batch, with changes to messages that are read first or last. */
   @Test
   void shouldTakeInALongPast() throws IOException {
     int many = 6_000;
@@ -112,7 +112,7 @@ class IndexerTest {
         });
   }
 
-  /** On a busy machine the index waits; but who searches finds what was said before. */
+  /** Indexing pauses on a busy machine, but a search still finds every message sent before it. */
   @Test
   void shouldCatchUpForWhoeverSearches() throws IOException {
     int many = 2_000;

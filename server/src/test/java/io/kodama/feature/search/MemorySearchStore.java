@@ -21,14 +21,14 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A store in memory, in which one user writes and reads all messages. */
+/** An in-memory store in which one user writes and reads all messages. */
 final class MemorySearchStore implements SearchStore {
   static final UserId ANN = new UserId(7);
 
   final Map<RoomId, TreeMap<Long, Message>> rooms = new HashMap<>();
   private final Map<RoomId, Long> revs = new HashMap<>();
 
-  /** How many candidates searches have loaded. */
+  /** The number of candidates that searches have loaded. */
   int loaded;
 
   private volatile CompletableFuture<Boolean> resumed = CompletableFuture.completedFuture(true);

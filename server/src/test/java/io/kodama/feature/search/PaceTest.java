@@ -14,7 +14,7 @@ class PaceTest {
   private final AtomicBoolean wanted = new AtomicBoolean();
   private final AtomicLong nanos = new AtomicLong();
 
-  /** How long somebody rests who has worked for ten milliseconds, in milliseconds. */
+  /** Returns the pause after 10 ms of work, in milliseconds. */
   private double rest(Pace pace) {
     long began = nanos.get();
     pace.rest(WORK, wanted::get);
@@ -24,7 +24,7 @@ class PaceTest {
   @Test
   void shouldWorkOnWhereOthersLeaveRoom() {
     Pace pace = new Pace(() -> 0.3, nanos::get, nanos::addAndGet);
-    rest(pace); // looks at the others
+    rest(pace); // Samples the load.
 
     assertThat(rest(pace)).isLessThan(50);
   }

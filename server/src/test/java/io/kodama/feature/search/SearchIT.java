@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Finding messages, with the rights of the moment. */
+/** Tests message search, which applies the caller's current permissions. */
 class SearchIT {
 
   private final ApiFixture api = ApiFixture.shared();
@@ -142,7 +142,9 @@ class SearchIT {
     await().until(() -> !search(bob, "tar").json().has("incomplete"));
   }
 
-  /** Direct talks have the other person's name; groups without one, those of the others in them. */
+  /**
+   * A direct conversation is named after the peer, and an unnamed group after its other members.
+   */
   @Test
   void shouldSearchInOneRoomAlone() {
     Person kai = api.person();

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Signing up, in, on and out. */
+/** Tests registration, sign-in, token refresh and sign-out. */
 class AccountsIT {
 
   private static final String PASSWORD = "a good password";
@@ -246,7 +246,7 @@ class AccountsIT {
     }
   }
 
-  /** The filter that operators are told to use. */
+  /** Returns the fail2ban filter that the documentation recommends. */
   private static Pattern fail2ban() {
     try (Stream<String> lines = Files.lines(Path.of("../docs/security.md"))) {
       String given = "failregex = ";

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Signing in at a company's provider, with whatever such providers may say. */
+/** Tests single sign-on with valid and invalid responses from an identity provider. */
 class IdentitiesIT {
 
   private final ApiFixture api = ApiFixture.shared();
@@ -63,7 +63,7 @@ class IdentitiesIT {
     return server.call(null, "POST", path, body);
   }
 
-  /** Goes there, signs in, and comes back. */
+  /** Runs the authorization code flow: redirects to the provider, signs in and returns. */
   private Reply confirm(Consumer<JWTClaimsSet.Builder> claims) {
     Reply way = call("/auth/providers/company", "");
     return comeBack(way.text("ticket"), provider.signIn(way.text("url"), claims));
@@ -188,7 +188,7 @@ class IdentitiesIT {
     assertThat(signIn(identity()).code()).isEqualTo("deactivated");
   }
 
-  /** Each of these would let somebody in as another, or by what is long over. */
+  /** Accepting any of these tokens would allow impersonation or replay. */
   @Test
   void shouldRefuseWhatDoesNotProveWhoSomebodyIs() {
     Instant now = Instant.now();
@@ -221,7 +221,7 @@ class IdentitiesIT {
     fromElsewhere.put("issuer", "https://login.example.com");
 
     assertThat(comeBack(others.text("ticket"), answer).code()).isEqualTo("identity_invalid");
-    // The state is right, and the code is somebody else's: only PKCE tells.
+    // The state is correct but the code belongs to another flow, which only PKCE detects.
     assertThat(comeBack(others.text("ticket"), withOthersState).code())
         .isEqualTo("identity_invalid");
     assertThat(comeBack("nonsense", answer).code()).isEqualTo("identity_invalid");
@@ -276,7 +276,7 @@ class IdentitiesIT {
     api.revocations.refresh();
     assertThat(made.get("/stats").status()).isEqualTo(200);
 
-    // More groups than fit into a token: nothing is known, and nothing changes.
+    // The groups do not fit into the token, so they are unknown and nothing changes.
     Map<String, Object> elsewhere = Map.of("groups", "src1");
     String tooMany =
         confirm(claims -> claims.subject(subject).claim("_claim_names", elsewhere))

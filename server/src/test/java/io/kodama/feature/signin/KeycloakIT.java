@@ -34,7 +34,10 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Signing in at a real provider, as a browser does. Keycloak takes minutes to start: -Dlong. */
+/**
+ * Tests single sign-on against a real Keycloak, acting as a browser. Keycloak takes minutes to
+ * start, so this runs only with {@code -Dlong}.
+ */
 @Tag("long")
 class KeycloakIT {
 
@@ -87,7 +90,9 @@ class KeycloakIT {
               server.call(session.text("access_token"), "GET", "/rooms").each("rooms", "room_id"))
           .containsExactly(garden.toString());
     } finally {
-      keycloak.descendants().forEach(ProcessHandle::destroy); // the script waits for it
+      keycloak
+          .descendants()
+          .forEach(ProcessHandle::destroy); // the start script waits for its child process
       keycloak.waitFor();
     }
   }
@@ -98,13 +103,13 @@ class KeycloakIT {
     }
   }
 
-  /** Fills in the page that people see there; answers what their browser brings back. */
+  /** Submits Keycloak's login form and returns the parameters of the redirect. */
   private Map<String, String> signIn(URI url) throws IOException, InterruptedException {
     HttpResponse<String> page =
         browser.send(HttpRequest.newBuilder(url).build(), BodyHandlers.ofString());
     Matcher form = FORM.matcher(page.body());
     assertThat(form.find()).as(page.body()).isTrue();
-    // They are for TLS only, but for browsers also good on the machine itself; not for Java.
+    // The cookies are Secure. Browsers also send them to localhost, but Java does not.
     String cookies =
         page.headers().allValues("Set-Cookie").stream()
             .map(cookie -> cookie.replaceFirst(";.*", ""))

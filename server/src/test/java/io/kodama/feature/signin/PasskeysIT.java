@@ -9,7 +9,7 @@ import io.kodama.feature.signin.passkey.SecurityKey;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Signing in with a passkey, by a device of the tests' own. */
+/** Tests passkey sign-in with a software authenticator. */
 class PasskeysIT {
 
   private static final Map<String, String> PASSWORD = Map.of("password", ApiFixture.PASSWORD);

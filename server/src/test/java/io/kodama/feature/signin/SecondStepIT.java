@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A code after the password. */
+/** Tests two-factor authentication. */
 class SecondStepIT {
 
   private static final Map<String, String> PASSWORD = Map.of("password", ApiFixture.PASSWORD);

@@ -9,7 +9,7 @@ import io.kodama.app.api.Reply;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Where people are signed in, how they end that, and their passwords. */
+/** Tests listing and revoking sessions, and changing passwords. */
 class SignInsIT {
 
   private static final String BROWSER = "Mozilla/5.0 (X11; Linux x86_64) Firefox/140.0";

@@ -20,7 +20,7 @@ import java.util.Map;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 
-/** What people tell of themselves. */
+/** Tests user profiles and avatars. */
 class ProfilesIT {
 
   private static final Map<String, Object> HOURS =

@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What every vault promises. */
+/** Contract for every blob store. */
 public abstract class FileVaultContractTest {
 
   private static final FileId ID = new FileId(18_236_051_738_900L);
   private static final FileId OTHER = new FileId(18_236_051_738_901L);
 
-  /** One that sees what all others of this test have kept. */
+  /** Opens a store that shares its contents with all others opened in this test. */
   protected abstract FileVault open() throws IOException;
 
   private static Path draft(FileVault vault, String text) throws IOException {

@@ -13,16 +13,16 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** What every place for parts promises. */
+/** Contract for every store of upload parts. */
 public abstract class UploadPartsContractTest {
 
   private static final UploadId ID = new UploadId(18_236_051_738_911L);
   private static final UploadId OTHER = new UploadId(18_236_051_738_912L);
 
-  /** One that sees what all others of this test have kept. */
+  /** Opens a store that shares its contents with all others opened in this test. */
   protected abstract UploadParts open() throws IOException;
 
-  /** An empty file, where the vault beside it has its drafts. */
+  /** Creates an empty file in the draft directory of the associated blob store. */
   protected abstract Path newDraft() throws IOException;
 
   private static String text(UploadParts parts, UploadId upload, long part) throws IOException {

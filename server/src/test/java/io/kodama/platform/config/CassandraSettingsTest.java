@@ -86,7 +86,7 @@ class CassandraSettingsTest {
     assertThat(config.toString()).doesNotContain("hidden");
   }
 
-  /** One process with everything inside is to stay one. */
+  /** An embedded server must remain a single self-contained process. */
   @Test
   void shouldSayThatAServerByItselfUsesNone() {
     ConfigSources alone = new ConfigSources().flags(Map.of("cassandra.nodes", "one"));

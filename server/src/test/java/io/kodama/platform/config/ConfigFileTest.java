@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Settings files as people write and save them. */
+/** Tests configuration files in the forms and encodings that administrators write. */
 class ConfigFileTest {
 
   @TempDir private Path folder;
@@ -224,7 +224,7 @@ class ConfigFileTest {
     assertThat(config.gateway().maxWatched()).isEqualTo(5);
   }
 
-  /** Whatever is in a file, it is settings or a sentence about them. */
+  /** Any file content must produce either a configuration or an error message. */
   @Test
   void shouldAnswerAnyTextWithSettingsOrSentences() throws IOException {
     Random random = new Random(20_261_218);
@@ -253,7 +253,7 @@ class ConfigFileTest {
     }
   }
 
-  /** Any text that YAML can write as a plain or quoted value comes back as it was. */
+  /** Any text that YAML can write as a plain or quoted value is read back unchanged. */
   @Test
   void shouldGiveBackAnyQuotedText() throws IOException {
     Random random = new Random(7);

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Keeps docs/configuration.md complete: its table is the table of settings. */
+/** Checks that the table in docs/configuration.md matches the declared settings. */
 class ConfigurationDocTest {
 
   private static final Path DOC = Path.of("..", "docs", "configuration.md");

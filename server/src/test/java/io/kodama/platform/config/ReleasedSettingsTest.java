@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every setting of every release still has its key, flag, variable and default, and still takes
- * what it took: the ends of its range, or its words.
+ * Checks that every setting of every release keeps its key, flag, environment variable and default,
+ * and still accepts its range limits or keywords.
  */
 class ReleasedSettingsTest {
 
@@ -43,7 +43,7 @@ class ReleasedSettingsTest {
     if (setting.secret()) {
       lines.add(VARIABLE + setting.variable() + "_FILE");
     }
-    if (read(setting, "to").equals(REFUSED)) { // otherwise any text will do
+    if (read(setting, "to").equals(REFUSED)) { // Otherwise the setting accepts any text.
       Arrays.stream(setting.allowed().split("[ ,()]+"))
           .map(word -> read(setting, word))
           .filter(meaning -> !meaning.equals(REFUSED))
@@ -52,7 +52,7 @@ class ReleasedSettingsTest {
     return lines;
   }
 
-  /** A value and what it is taken for: {@code 60s (PT1M)}. */
+  /** Returns a value followed by its parsed form, such as {@code 60s (PT1M)}. */
   private static String read(Setting<?> setting, String text) {
     try {
       Object value = setting.parse(text, "a test");

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The database behind a real PgBouncer. */
+/** Tests the database behind a real PgBouncer. */
 @Tag("system")
 @Requires(Program.PGBOUNCER)
 class PgBouncerIT {
@@ -105,7 +105,7 @@ class PgBouncerIT {
       Database.Work<String> idleWithLock =
           connection -> {
             ask(connection, lock);
-            return ask(other, lock); // returns once PostgreSQL has ended the idle session
+            return ask(other, lock); // Returns once PostgreSQL has terminated the idle session.
           };
 
       assertThatThrownBy(() -> paused.transact("paused", idleWithLock))

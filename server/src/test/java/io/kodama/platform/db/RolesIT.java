@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The roles of {@code deploy/postgres/roles.sql}: the owner's schema, and servers that use it. */
+/**
+ * Tests the roles of {@code deploy/postgres/roles.sql}: the owner of the schema, and the servers
+ * that use it.
+ */
 @Tag("system")
 @Requires(Program.POSTGRESQL)
 class RolesIT {

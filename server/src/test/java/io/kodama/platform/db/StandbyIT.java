@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** Nobody who reads notices that a standby lags, goes or comes. */
+/** Checks that reads are unaffected when a standby lags, fails or returns. */
 @Tag("system")
 @Requires(Program.POSTGRESQL)
 class StandbyIT {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The files of statements, held to the schema and to the code that names them. */
+/** Checks the SQL statement files against the schema and against the code that references them. */
 class StatementsIT {
 
   private static final Path FILES = Path.of("src", "main", "resources", "sql");
@@ -37,7 +37,8 @@ class StatementsIT {
                     database.autocommit(
                         "prepare " + name,
                         connection -> {
-                          // The driver has the server parse a statement to tell its parameters.
+                          // To return parameter metadata, the driver has the server parse the
+                          // statement.
                           try (var statement =
                               connection.prepareStatement(Sql.parse(text).text())) {
                             return statement.getParameterMetaData().getParameterCount();

@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A PostgreSQL with standbys for tests: one for the whole run of the JVM, stopped and removed at
- * its end; a fresh database for whoever asks.
+ * A PostgreSQL with standbys, shared by all tests in the JVM, and stopped and removed when it
+ * exits. Each caller gets a new database.
  */
 public final class TestStandbys {
 
@@ -39,7 +39,9 @@ public final class TestStandbys {
     }
 
     private static void stop(PostgresGroup servers, Path folder) {
-      servers.members().forEach(Part::kill); // nobody needs their data any more
+      servers
+          .members()
+          .forEach(Part::kill); // No clean shutdown is needed, because the data is deleted.
       try {
         FileTree.delete(folder);
       } catch (IOException e) {
@@ -52,7 +54,10 @@ public final class TestStandbys {
     return Shared.SERVERS;
   }
 
-  /** Writes to the primary and reads from a standby where it can; the caller closes it. */
+  /**
+   * Creates a database that writes to the primary and reads from a standby when possible. The
+   * caller closes it.
+   */
   public static PostgresDatabase database(Metrics metrics) {
     PostgresGroup servers = servers();
     String name = "test_" + DATABASES.incrementAndGet();

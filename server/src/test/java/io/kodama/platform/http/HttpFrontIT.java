@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The port by itself, with steps that only say that they were reached. */
+/** Tests the HTTP server in isolation, with stub handlers that only identify themselves. */
 class HttpFrontIT {
 
   private static final HttpConfig CONFIG =
@@ -84,7 +84,10 @@ class HttpFrontIT {
     return client.send(request, BodyHandlers.ofString());
   }
 
-  /** Asks from an address of this machine, as a proxy at it would. */
+  /**
+   * Sends a request from the given local address, as a proxy at that address would, and returns the
+   * status code.
+   */
   private String ask(String from, String path, String... headers) throws IOException {
     try (Socket socket = new Socket()) {
       socket.bind(new InetSocketAddress(from, 0));
@@ -148,8 +151,8 @@ class HttpFrontIT {
   }
 
   /**
-   * Otherwise it would be closed at a moment when the next request may be on its way, of which a
-   * proxy could not know whether it was done.
+   * Otherwise the connection could close while the next request is in flight, and a proxy could not
+   * know whether it was processed.
    */
   @Test
   void shouldGoOnForAMomentAndEndConnectionsWithTheirAnswersWhenItStops() throws Exception {

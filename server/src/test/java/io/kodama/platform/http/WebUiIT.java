@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The web UI, as a browser and as an attacker see it. */
+/** Tests how the web app is served, to browsers and to malicious requests. */
 class WebUiIT {
 
   private static final String PAGE = "<!doctype html><title>page</title>";
@@ -36,7 +36,7 @@ class WebUiIT {
       TITLE + "<meta property=\"og:image\" content=\"/icons/a.png\" />";
   private static final String SCRIPT = "console.log('木霊')";
 
-  /** Without a compressed form beside it. */
+  /** A stylesheet without a precompressed variant. */
   private static final String STYLE = "body { color: green }\n".repeat(100);
 
   private static Vertx vertx;
@@ -282,7 +282,7 @@ class WebUiIT {
     return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path));
   }
 
-  /** What comes back for a request line that no HTTP client would send. */
+  /** Sends a request line that no HTTP client would send, and returns the raw response. */
   private static String raw(String requestLine) throws IOException {
     return raw(requestLine, "localhost");
   }

@@ -1,4 +1,4 @@
-/** Tests of the port of a process. */
+/** Tests of the HTTP server. */
 @NullMarked
 package io.kodama.platform.http;
 

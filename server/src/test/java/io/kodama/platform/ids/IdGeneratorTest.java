@@ -103,7 +103,7 @@ class IdGeneratorTest {
 
   @Test
   void shouldNotUseATimeThatWasReadWhileTheRightEnded() {
-    // The process is stopped right after it looked at its right; when it wakes, an hour has passed.
+    // The process is suspended right after checking its lease, and resumes an hour later.
     Lapsing stopped = new Lapsing(1);
     Lapsing next = new Lapsing(2);
     List<Lapsing> rights = new ArrayList<>(List.of(stopped, next));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What becomes of a picture that is to be an emoji. */
+/** Tests converting an image to a custom emoji. */
 class EmojiPictureTest {
 
   private static final String SECRET = "taken at home";
@@ -63,7 +63,7 @@ class EmojiPictureTest {
     return bytes.toByteArray();
   }
 
-  /** With some bytes in between. */
+  /** Returns the bytes with {@code more} inserted at the offset. */
   private static byte[] with(byte[] bytes, int at, byte[] more) {
     return ByteBuffer.allocate(bytes.length + more.length)
         .put(bytes, 0, at)

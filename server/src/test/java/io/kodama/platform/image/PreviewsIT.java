@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** With the process that makes them. */
+/** Tests thumbnails with the real worker process. */
 @Tag("system")
 class PreviewsIT {
 
@@ -73,7 +73,7 @@ class PreviewsIT {
     return file;
   }
 
-  /** A red upper half, on so many pages. */
+  /** Returns a document with the given number of pages. The upper half of the first page is red. */
   private static PDDocument document(PDRectangle size, int pages) throws IOException {
     PDDocument document = new PDDocument();
     for (int i = 0; i < pages; i++) {
@@ -196,7 +196,7 @@ class PreviewsIT {
     assertThat(make(photograph)).isEmpty();
   }
 
-  /** The names are those of libheif 1.12. */
+  /** Uses the output file names of libheif 1.12. */
   @ParameterizedTest
   @ValueSource(strings = {"", "-1"})
   void shouldPreferThePhotoToItsDepthAndGainMaps(String number) throws IOException {

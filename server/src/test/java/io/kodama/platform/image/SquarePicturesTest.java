@@ -61,7 +61,7 @@ class SquarePicturesTest {
     return ImageIO.read(new ByteArrayInputStream(bytes(jpeg)));
   }
 
-  /** Compression changes colours a little. */
+  /** Allows a small deviation, because compression changes colors slightly. */
   private static void assertColour(BufferedImage image, int x, int y, int expected) {
     for (int shift = 0; shift <= 16; shift += 8) {
       assertThat(image.getRGB(x, y) >> shift & 0xFF)
@@ -119,7 +119,7 @@ class SquarePicturesTest {
     assertColour(read(made(bytes.toByteArray()).large()), 20, 20, 0x606060);
   }
 
-  /** An Exif segment with an orientation, and where the picture was taken. */
+  /** Adds an Exif segment with an orientation and a GPS location. */
   private static byte[] withExif(byte[] jpeg, int orientation) {
     byte[] place = "35.6586N 139.7454E".getBytes(ISO_8859_1);
     ByteBuffer exif = ByteBuffer.allocate(2 + 2 + 6 + 8 + 2 + 12 + 4 + place.length);
@@ -137,7 +137,7 @@ class SquarePicturesTest {
   @Test
   void shouldTurnWhatACameraHeldTurnedAndForgetWhereItWas() throws Exception {
     byte[] redAbove = opaque("jpeg", 96, 96, (x, y) -> y < 48 ? RED : BLUE);
-    // Where the upper edge belongs, as Exif says it: a point there, by orientation.
+    // For each Exif orientation, a point on the edge where the top of the image belongs.
     int[][] red = {{48, 10}, {48, 10}, {48, 85}, {48, 85}, {10, 48}, {85, 48}, {85, 48}, {10, 48}};
     for (int orientation = 1; orientation <= 8; orientation++) {
       Outcome.Made made = made(withExif(redAbove, orientation));

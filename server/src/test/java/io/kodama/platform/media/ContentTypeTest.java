@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ContentTypeTest {
 
-  /** Bytes are written as characters of Latin-1. */
+  /** Bytes are written as Latin-1 characters. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

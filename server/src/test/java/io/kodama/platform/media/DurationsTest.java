@@ -22,7 +22,7 @@ class DurationsTest {
 
   @TempDir private Path folder;
 
-  @SuppressWarnings("ArrayRecordComponent") // never compared
+  @SuppressWarnings("ArrayRecordComponent") // The array is never compared.
   record Sample(String format, long millis, byte[] bytes) {
     @Override
     public String toString() {

@@ -47,7 +47,10 @@ class HeifPictureTest {
     return text.getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  /** A TIFF with nothing but a place, as Android writes it: nothing else marks it as Exif. */
+  /**
+   * Returns a TIFF with only a GPS location, as Android writes it. Nothing else identifies it as
+   * Exif.
+   */
   private static byte[] exif() {
     ByteBuffer exif = ByteBuffer.allocate(4 + 80).putInt(0);
     ByteBuffer tiff = exif.slice(4, 80).order(ByteOrder.LITTLE_ENDIAN);
@@ -60,8 +63,8 @@ class HeifPictureTest {
   }
 
   /**
-   * A photograph of 4032 by 3024 pixels without its pixels: item 1 is the picture, item 2 what was
-   * noted about it, in two pieces.
+   * Returns a 4032 by 3024 photo without pixel data. Item 1 is the image, and item 2 is its
+   * metadata, in two extents.
    */
   private static byte[] photograph(byte[] turned) {
     byte[] brands = box("ftyp", text("heic\0\0\0\0mif1heic"));

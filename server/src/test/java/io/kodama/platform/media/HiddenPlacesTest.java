@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xml.sax.InputSource;
 
-/** Locations outside standard Exif, and metadata that is expensive to read. */
+/** Tests GPS locations outside standard Exif, and metadata that is expensive to read. */
 class HiddenPlacesTest {
 
   private static final String PLACE = "35.6586";

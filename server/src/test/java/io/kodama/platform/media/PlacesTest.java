@@ -28,14 +28,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PlacesTest {
 
-  /** Stands where a latitude would: three fractions. */
+  /** A placeholder for a latitude, which is three rationals long. */
   private static final String LATITUDE = "LATITUDE-LATITUDE-LATITU";
 
   private static final String CAMERA = "Kodama 1";
 
   @TempDir Path folder;
 
-  /** Exif with the camera's name, how it was held, and where it was. */
+  /** Returns Exif data with the camera model, the orientation and a GPS location. */
   private static byte[] exif(ByteOrder order) {
     ByteBuffer tiff = ByteBuffer.allocate(140).order(order);
     tiff.put((order == ByteOrder.BIG_ENDIAN ? "MM" : "II").getBytes(StandardCharsets.US_ASCII));
@@ -146,7 +146,10 @@ class PlacesTest {
     assertThat(Film.of(folder.resolve("file")).durationMs()).isEqualTo(2500);
   }
 
-  /** Bytes are changed, cut off and doubled: whatever it is then, it is read to its end. */
+  /**
+   * Changes random bytes and truncates or extends the file. The result must still be read to its
+   * end.
+   */
   @RepeatedTest(150)
   void shouldTakeWhateverComes(RepetitionInfo run) throws IOException {
     Random random = new Random(run.getCurrentRepetition());

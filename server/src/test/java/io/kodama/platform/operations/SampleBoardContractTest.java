@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** What every board keeps, and what the samples on it add up to. */
+/** Contract for every store of process samples, including how the samples are aggregated. */
 public abstract class SampleBoardContractTest {
 
   private static final Upkeep UPKEEP =

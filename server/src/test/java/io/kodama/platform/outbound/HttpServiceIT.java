@@ -23,7 +23,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Connections that end, and that bear few requests, are no failure of the service. */
+/**
+ * Checks that closed connections and low stream limits are not treated as failures of the service.
+ */
 class HttpServiceIT {
 
   private static StandIn standIn;
@@ -83,7 +85,7 @@ class HttpServiceIT {
       standIn.goAway();
     }
 
-    // A connection may take requests while it ends; those are made once more on the next.
+    // A closing connection may still accept requests, which are then retried on the next one.
     assertThat(standIn.waiting()).isBetween(100, 200);
   }
 

@@ -18,12 +18,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A webhook receiver on loopback. It records every request, and answers 204 by default. */
+/** A webhook receiver on loopback. It records every request and responds with 204 by default. */
 public final class Receiver implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** A request that has arrived. */
+  /** A received request. */
   public record Request(String path, Headers headers, JsonNode body) {}
 
   private final List<Request> requests = new CopyOnWriteArrayList<>();
@@ -65,7 +65,7 @@ public final class Receiver implements AutoCloseable {
     handle(path, call -> call.sendResponseHeaders(status, -1));
   }
 
-  /** Requests to this path get their 204 only after {@link #release}. */
+  /** Delays the 204 response to requests for this path until {@link #release}. */
   public void hold(String path) {
     handle(
         path,

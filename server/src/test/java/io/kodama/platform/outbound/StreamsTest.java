@@ -13,7 +13,7 @@ class StreamsTest {
   private final AtomicLong clock = new AtomicLong(Long.MAX_VALUE - 1_000_000_000L);
   private final Streams streams = new Streams(clock::get);
 
-  /** How many may be under way now; gives them all up again. */
+  /** Returns how many streams can be open now, by acquiring and then releasing them all. */
   private int room() throws Exception {
     int entered = 0;
     try {

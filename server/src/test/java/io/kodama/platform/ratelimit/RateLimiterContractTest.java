@@ -13,10 +13,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What every rate limiter keeps. */
+/** The contract of all rate limiters. */
 public abstract class RateLimiterContractTest {
 
-  /** So slow that nothing is refilled within a test. */
+  /** So slow that no permit is refilled during a test. */
   protected static final Rate SLOW = Rate.perDay(5, 5);
 
   private static final Duration HOUR = Duration.ofHours(1);
@@ -28,7 +28,7 @@ public abstract class RateLimiterContractTest {
   /** Waits are computed in floating point and rounded up. */
   private static final Duration ROUNDING = Duration.ofMillis(1);
 
-  /** The same at each call within one test. */
+  /** Returns the same limiter for every call within a test. */
   protected abstract RateLimiter limiter();
 
   /** Simulates elapsed time for the bucket of this key. */

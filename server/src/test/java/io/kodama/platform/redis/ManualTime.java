@@ -23,7 +23,7 @@ public final class ManualTime {
   private static final Duration LONG_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration SHORT_TIMEOUT = Duration.ofMillis(20);
 
-  /** A reply can trigger another command, for example when Redis does not know a script. */
+  /** A reply can trigger another command, for example when Redis has not cached a script. */
   private static final int ROUND_TRIPS = 4;
 
   private final AtomicLong nanos = new AtomicLong();

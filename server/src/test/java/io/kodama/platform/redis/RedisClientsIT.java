@@ -115,7 +115,7 @@ class RedisClientsIT {
     assertThat(redis.isReady()).isFalse();
   }
 
-  /** Otherwise a subscription to a machine that vanished would be waited on for two hours. */
+  /** Otherwise a subscription to a vanished host would hang for two hours. */
   @Test
   @EnabledOnOs(OS.LINUX)
   void shouldHaveTheKernelLookAfterSilentConnections() {
@@ -128,8 +128,8 @@ class RedisClientsIT {
               .filter(fields -> fields[2].endsWith(port))
               .toList();
 
-      // The sixth field: which timer runs, 2 for keep-alive, and in how many hundredths of a
-      // second.
+      // The sixth field holds the active timer (2 for keep-alive) and its remaining time in
+      // hundredths of a second.
       assertThat(sockets).hasSizeGreaterThanOrEqualTo(2);
       assertThat(sockets)
           .anySatisfy(

@@ -3,7 +3,7 @@ package io.kodama.platform.redis;
 import io.lettuce.core.ScriptOutputType;
 import java.time.Duration;
 
-/** Simulates elapsed time for deadlines that scripts compare with the clock of Redis. */
+/** Simulates elapsed time for deadlines that scripts compare with the Redis clock. */
 public final class RedisDeadlines {
 
   private RedisDeadlines() {}

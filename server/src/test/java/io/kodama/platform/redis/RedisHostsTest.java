@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class RedisHostsTest {
 
-  /** Less than Netty waits by itself. */
+  /** Less than Netty's default timeout. */
   private static final long BRIEF_MILLIS = 4000;
 
   @Test

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The servers' user of Redis has the rights that the scripts and adapters need, and no others. That
- * the adapters work with them is shown by their tests, which sign in as that user.
+ * Checks that the servers' Redis user has exactly the permissions that the scripts and adapters
+ * need. The adapter tests authenticate as that user, which shows that the permissions suffice.
  */
 class RedisRightsTest {
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Real Sentinels that require a password. */
+/** Tests against real Sentinels that require a password. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("system")
 @Requires(Program.REDIS)
@@ -78,9 +78,9 @@ class RedisSentinelIT {
         .hasMessageNotContaining("guess");
   }
 
-  /** The hardest way to lose a Redis: its connections stay open, and say nothing. */
+  /** The hardest failure to detect: the connections stay open but Redis never replies. */
   @Test
-  @Order(Integer.MAX_VALUE) // leaves the group in the middle of a failover
+  @Order(Integer.MAX_VALUE) // Runs last, because it leaves the group in the middle of a failover.
   void shouldGoToAnotherRedisWhenTheOneInUseStandsStill() {
     try (RedisClients redis = connect("default", PASSWORD);
         StatefulRedisPubSubConnection<String, byte[]> subscription = redis.subscriptions()) {

@@ -46,7 +46,7 @@ class CombinerTest {
     return answer;
   }
 
-  /** Questions that come, in this order, while the first is being answered. */
+  /** Submits the requests in order while a first request is being processed. */
   private List<CompletableFuture<String>> gathered(int... questions) {
     List<CompletableFuture<String>> answers = new ArrayList<>();
     answers.add(ask(0));

@@ -8,12 +8,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What stays in the temporary folder, and for how long. */
+/** Tests the cleanup of the temporary directory. */
 class ScratchFolderTest {
 
   @TempDir private Path place;
 
-  /** Another process, which ends as one that is killed does. */
+  /** A separate process that halts without cleaning up, as if it were killed. */
   static final class Killed {
 
     private Killed() {}

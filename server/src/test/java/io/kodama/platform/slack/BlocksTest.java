@@ -14,7 +14,7 @@ class BlocksTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Parses JSON that is written with single quotes. */
+  /** Parses JSON written with single quotes in place of double quotes. */
   private static JsonNode json(String text) throws JsonProcessingException {
     return JSON.readTree(text.replace('\'', '"'));
   }

@@ -12,7 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Any member can create a webhook and post 256 KiB to it. */
+/** Fuzzes Slack text conversion, because any member can create a webhook and post 256 KiB to it. */
 class SlackTextFuzzTest {
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;

@@ -13,12 +13,12 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Every metric of every release still has its name, type and labels. */
+/** Checks that every metric of every release keeps its name, type and labels. */
 class ReleasedMetricsTest {
 
   private static final Pattern LABEL = Pattern.compile("([a-z_]+)=\"([^\"]*)\"");
 
-  /** What the virtual machine tells of only once it happened. */
+  /** JVM metrics that appear only after their first event. */
   private static final Pattern LATER = Pattern.compile("jvm_gc_(pause|concurrent).*");
 
   private enum Kind {
@@ -54,7 +54,10 @@ class ReleasedMetricsTest {
     }
   }
 
-  /** By name: the type, then the labels, ours with their values, which come from enums. */
+  /**
+   * Maps each metric name to its type and labels. The labels of Kodama's metrics include their
+   * values, which come from enums.
+   */
   private static SortedMap<String, List<String>> read(String scrape) {
     SortedMap<String, TreeSet<String>> found = new TreeMap<>();
     String family = "";

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When certificates are ordered. {@link AcmeIT} orders one from a real server. */
+/** Tests when certificates are ordered. {@link AcmeIT} orders one from a real server. */
 class AcmeCertificateIT {
 
   private static final Instant START = Instant.parse("2027-03-01T00:00:00Z");

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A whole server gets its certificate from Caddy, in a network of its own, where port 80 is free.
+ * Tests that a real server obtains its certificate from Caddy, in a separate network namespace
+ * where port 80 is free.
  */
 @EnabledIf("canHaveANetwork")
 @Tag("system")

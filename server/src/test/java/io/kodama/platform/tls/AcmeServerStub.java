@@ -54,7 +54,7 @@ final class AcmeServerStub implements AutoCloseable {
 
   volatile boolean rejectsReplacements;
 
-  /** The body of renewal information; empty if the server offers none. */
+  /** The body of the renewal information response, or empty if the server offers none. */
   volatile String renewalInfo = "";
 
   /** Sent with errors and renewal information. */
@@ -170,7 +170,10 @@ final class AcmeServerStub implements AutoCloseable {
     reply(exchange, 200, "application/json", json);
   }
 
-  /** In the body, {@code '} stands for a double quote and {@code @} for this server's URL. */
+  /**
+   * Sends a response. In the body, {@code '} is replaced with a double quote and {@code @} with
+   * this server's URL.
+   */
   private void reply(HttpExchange exchange, int status, String type, String body)
       throws IOException {
     byte[] bytes = body.replace('\'', '"').replace("@", url("").toString()).getBytes(UTF_8);

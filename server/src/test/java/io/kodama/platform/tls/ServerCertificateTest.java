@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is said of a certificate and its key before anything starts. */
+/** Tests the validation of a certificate and its key before startup. */
 class ServerCertificateTest {
 
   @TempDir private static Path keys;
@@ -57,9 +57,7 @@ class ServerCertificateTest {
     }
   }
 
-  /**
-   * What PKCS #8 wraps: after a version and an algorithm, the last element is a string of bytes.
-   */
+  /** Returns the key that PKCS #8 wraps: the octet string after the version and the algorithm. */
   private static byte[] inner(byte[] pkcs8) {
     int algorithm = (pkcs8[1] < 0 ? 2 + (pkcs8[1] & 0x7F) : 2) + 3;
     int octets = algorithm + 2 + pkcs8[algorithm + 1];

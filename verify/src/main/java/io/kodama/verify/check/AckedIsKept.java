@@ -6,9 +6,9 @@ import io.kodama.verify.history.Row;
 import java.util.List;
 
 /**
- * After an ack the message is in the history, as it was sent. One exception, which the members-only
- * promise makes: who was removed after sending may find that the removal came first; such messages
- * are counted apart.
+ * Checks that every acked message is in the history, unchanged. The members-only guarantee allows
+ * one exception: a removal of the sender that follows the send may be applied first. Such messages
+ * are counted separately.
  */
 final class AckedIsKept implements Promise {
 

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change that was answered is what everybody reads from then on: the last wording of each
- * message, its deletion, and everybody's reactions.
+ * Checks that every reader sees each confirmed change: the latest text of a message, its deletion,
+ * and the reader's own reactions.
  */
 final class ChangesAreKept implements Promise {
 
@@ -20,7 +20,7 @@ final class ChangesAreKept implements Promise {
   private final Findings findings = new Findings("Changes are kept");
   private final Wishes wishes;
 
-  /** By reader, then by message. */
+  /** Fresh reads by reader, then by message. */
   private final Map<Integer, Map<Long, Reading>> fresh = new HashMap<>();
 
   ChangesAreKept(Wishes wishes) {

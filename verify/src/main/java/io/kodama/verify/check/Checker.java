@@ -7,17 +7,16 @@ import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 /**
- * Reads a run's events once and says of each promise whether it held. A pure function of the events
- * and the history: the same input has the same verdicts. Memory grows with the messages, not with
- * their copies.
+ * Reads the events of a run once and returns a verdict for each guarantee. The result is a pure
+ * function of the events and the history. Memory use grows with the number of messages, not with
+ * the number of deliveries.
  */
 public final class Checker {
 
   private Checker() {}
 
   /**
-   * @param events hands every event with the number of its line, from 1 and ascending, to the
-   *     consumer that it is given
+   * @param events passes every event and its line number, ascending from 1, to the given consumer
    */
   public static List<Verdict> check(History history, Consumer<ObjLongConsumer<Event>> events) {
     Facts facts = new Facts();

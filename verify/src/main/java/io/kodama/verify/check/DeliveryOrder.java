@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A connection receives a room's messages in the order of {@code seq}, each once. */
+/** Checks that a connection receives each message of a room at most once, in {@code seq} order. */
 final class DeliveryOrder implements Promise {
 
   private record Last(long seq, long line) {}

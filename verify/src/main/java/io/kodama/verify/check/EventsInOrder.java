@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What one connection publishes in a room is heard in that order by every other; some of it may be
- * missing. Whoever asks for a room again is told once more what it keeps, which may be older than
- * what they heard last.
+ * Checks that the live events that one connection publishes in a room reach every other connection
+ * in order. Events may be missing. A connection that watches a room again receives its retained
+ * values again, which may be older than the last event it received.
  */
 final class EventsInOrder implements Promise {
 
@@ -17,20 +17,20 @@ final class EventsInOrder implements Promise {
 
   private record Way(int from, int room) {}
 
-  /** What one connection has heard. */
+  /** The events that one connection has received. */
   private static final class Ear {
     final Map<Way, Last> last = new HashMap<>();
 
-    /** How often something was told of a value that can be the answer to a question. */
+    /** For each slot, how many received values could have been part of a snapshot. */
     final Map<Slot, Integer> answers = new HashMap<>();
 
-    /** How often it asked for its rooms: as often each value may be told anew. */
+    /** The number of watch requests. Each allows every retained value to be sent once more. */
     int questions;
 
     /**
-     * Whether a value can be the answer to a question, and not news.
+     * Returns whether a value can be part of a snapshot instead of a new event.
      *
-     * @param isBack whether something newer of its publisher was told before
+     * @param isBack whether a newer event of the same publisher was received before
      */
     boolean isAnswer(Slot slot, boolean isBack) {
       boolean can = isBack || !answers.containsKey(slot);

@@ -11,8 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * In the end every device that is connected has every message of every room that its user is a
- * member of, live or from a page; devices ask for what they do not have.
+ * Checks that, at the end of the run, every connected device has every message of its user's rooms,
+ * received live or in a page. Devices request the messages they lack.
  */
 final class EverybodyHasEverything implements Promise {
 

@@ -9,15 +9,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Verdicts as text, with the lines of the log that prove a violation. */
+/** Formats verdicts as text, with the log lines that prove each violation. */
 public final class Evidence {
 
   private Evidence() {}
 
   /**
-   * One line for each promise, and for each that was broken its shortest examples.
+   * Returns one line per guarantee, followed by the shortest examples of each violated one.
    *
-   * @param log is read again only when something was broken
+   * @param log the event log, which is read only if there is a violation
    */
   public static List<String> text(List<Verdict> verdicts, Path log) {
     Set<Long> wanted = new TreeSet<>();

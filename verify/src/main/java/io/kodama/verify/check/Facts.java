@@ -7,12 +7,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What several promises need to know of the events so far: of each message who sent it, where and
- * when, of each connection whose it is. Arrays by number, as there are millions.
+ * State shared by several checks: the sender, room and send time of each message, and the owner of
+ * each connection. Uses arrays indexed by message number, because a run has millions of messages.
  */
 final class Facts {
 
-  /** Whose a connection is. */
+  /** The user and device of a connection. */
   record Owner(int user, String device, long line) {}
 
   private static final byte REPEATED = 1;
@@ -89,7 +89,7 @@ final class Facts {
     }
   }
 
-  /** All messages have numbers below it. */
+  /** Returns an exclusive upper bound of the message numbers. */
   int messages() {
     return known;
   }
@@ -110,12 +110,12 @@ final class Facts {
     return lastAt[(int) n];
   }
 
-  /** The line of its first send. */
+  /** Returns the log line of the message's first send. */
   long sendLine(long n) {
     return wasSent(n) ? firstLine[(int) n] : 0;
   }
 
-  /** The line of its first ack; 0 for none. */
+  /** Returns the log line of the message's first ack, or 0 if there is none. */
   long ackLine(long n) {
     return wasSent(n) ? ackLine[(int) n] : 0;
   }
@@ -136,12 +136,15 @@ final class Facts {
     return sum[(int) n];
   }
 
-  /** The connection that sent it first; {@link Event#HTTP} for none. */
+  /** Returns the connection that first sent the message, or {@link Event#HTTP}. */
   int connOf(long n) {
     return conn[(int) n];
   }
 
-  /** Whether it was sent once, refused never, and acked on the connection that sent it. */
+  /**
+   * Returns whether the message was sent once, never rejected, and acked on the connection that
+   * sent it.
+   */
   boolean wentPlainly(long n) {
     return wasAcked(n) && marks[(int) n] == 0 && ackConn[(int) n] == conn[(int) n];
   }

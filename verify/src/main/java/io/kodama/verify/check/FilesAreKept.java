@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Whoever is given a file is given the bytes that were sent; and in the end every member can read
- * every file of every message, also of one whose sender was never answered.
+ * Checks that every download returns the uploaded bytes, and that at the end every member can
+ * download every file of every message, even one whose sender received no response.
  */
 final class FilesAreKept implements Promise {
 
@@ -20,7 +20,7 @@ final class FilesAreKept implements Promise {
   private final SentFiles files;
   private final Memberships memberships;
 
-  /** Who has still to read what, with the line that says that it is there. */
+  /** The downloads that must still succeed, each with the log line that shows the file exists. */
   private final Map<Reader, Long> due = new LinkedHashMap<>();
 
   private final Map<Reader, Long> lastTry = new LinkedHashMap<>();

@@ -6,8 +6,8 @@ import io.kodama.verify.history.Event;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From the answer to a deletion on, nobody is given the files of that message, or the file that was
- * taken back; and in the end their bytes are nowhere.
+ * Checks that, after a deletion is confirmed, the deleted file or the files of the deleted message
+ * cannot be downloaded, and that their bytes are gone at the end of the run.
  */
 final class FilesGoWithTheirMessage implements Promise {
 

@@ -5,8 +5,9 @@ import io.kodama.verify.check.SentFiles.SentFile;
 import io.kodama.verify.history.Event;
 
 /**
- * Who is not a member is given no file of a room; and until it has a message, nobody but its sender
- * is. Judged is the time from the answer to a removal until somebody asks to add them again.
+ * Checks that a non-member cannot download the files of a room, and that only the uploader can
+ * download a file that is not attached to a message. A user counts as a non-member from the
+ * response to the removal until the request to add the user again.
  */
 final class FilesStayInTheirRoom implements Promise {
 

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Counts the cases of one promise and keeps those violations that take the fewest words. */
+/**
+ * Counts the cases checked for one guarantee, and keeps the violations with the shortest evidence.
+ */
 final class Findings {
 
   private static final int EXAMPLES = 5;

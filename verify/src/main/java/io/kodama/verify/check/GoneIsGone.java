@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A text that was deleted, or replaced by another, is in no table of any store. */
+/** Checks that deleted or replaced message text remains in no table of any store. */
 final class GoneIsGone implements Promise {
 
   private record Place(Event.Found found, long line) {}

@@ -8,30 +8,30 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The live events that people published, and of each value that a room keeps the newest one that is
- * known to have been taken: its own publisher heard it. Memory grows with what was published, not
- * with its copies.
+ * Tracks the published live events and, for each retained value, the newest one known to be
+ * accepted because its publisher received it. Memory use grows with the number of published events,
+ * not with the number of deliveries.
  */
 final class LiveValues {
 
   private static final String HERE = "here";
 
-  /** Faults after which nobody need know what rooms kept before. */
+  /** Faults after which retained values may be lost. */
   private static final Set<String> EMPTYING = Set.of("kill", "kill-redis", "redis-flush");
 
   /**
-   * What a room keeps one value for.
+   * The key of a retained value in a room.
    *
-   * @param conn whose value it is; {@link Event#HTTP} where it is the room's
+   * @param conn the connection that owns the value, or {@link Event#HTTP} if it belongs to the room
    */
   record Slot(int room, String name, int conn) {}
 
-  /** An event that was published. */
+  /** A published event. */
   static final class Published {
     final Event.Publish event;
     final long line;
 
-    /** When the first of all heard it. */
+    /** When any connection first received the event. */
     long heardAt = Long.MAX_VALUE;
 
     Published(Event.Publish event, long line) {
@@ -85,12 +85,15 @@ final class LiveValues {
     }
   }
 
-  /** Null for what nobody of this run published. */
+  /** Returns the event with this number, or null if this run did not publish it. */
   @Nullable Published numbered(long n) {
     return published.get(n);
   }
 
-  /** The newest of each value that must be known: what came before a loss need not be. */
+  /**
+   * Returns the newest value of each slot that must still be known. Values published before a data
+   * loss are excluded.
+   */
   Map<Slot, Published> newest() {
     Map<Slot, Published> safe = new HashMap<>(newest);
     safe.values().removeIf(value -> !emptying.isEmpty() || value.event.at() <= emptied);

@@ -9,11 +9,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is not a member neither reads, writes nor hears a room. Judged is the time from the answer to
- * a removal until somebody asks to add them again: what is read or written in it is wrong at once.
- * Live delivery has {@link #BOUND}: a message that was first sent later than that after the answer
- * must not arrive. (By when it was sent, not by when it arrived: what was delivered in time can lie
- * in a network for long.)
+ * Checks that a non-member cannot read, write or receive anything in a room. A user counts as a
+ * non-member from the response to the removal until the request to add the user again. Any read or
+ * write in that interval is a violation. Live delivery has a grace period of {@link #BOUND}: a
+ * message first sent more than that after the response must not arrive. The send time counts, not
+ * the arrival time, because a timely delivery can be delayed in the network.
  */
 final class MembersOnly implements Promise {
 
@@ -69,7 +69,8 @@ final class MembersOnly implements Promise {
       }
       return;
     }
-    // Nobody knows when typing began that arrives now: only who never was a member is judged.
+    // The send time of a typing signal is unknown, so only users who were never members are
+    // checked.
     findings.checked();
     int user = facts.userOfConn(signal.conn());
     Outside out = memberships.outside(signal.room(), user, signal.at());
@@ -122,7 +123,10 @@ final class MembersOnly implements Promise {
         line);
   }
 
-  /** An ack of what is never stored is none of this: the sender is told of it later. */
+  /**
+   * An ack for a message that is never stored is not a violation, because the sender is notified of
+   * the rejection later.
+   */
   private void wrote(Event.Ack ack, long line) {
     if (!facts.wasSent(ack.n())) {
       return;

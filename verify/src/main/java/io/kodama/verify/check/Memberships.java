@@ -10,18 +10,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When somebody was <em>certainly</em> not a member of a room: from the moment a removal was
- * answered until the moment an addition was asked for. Between asking and answer, and after a call
- * that had no answer, nobody can say.
+ * Tracks when a user was <em>certainly</em> not a member of a room: from the response to a removal
+ * until the request to add the user. Membership is unknown between a request and its response, and
+ * after a request without a response.
  */
 final class Memberships {
 
   /**
-   * A time outside.
+   * An interval of non-membership.
    *
-   * @param from when the removal was answered; the beginning for who never was a member
-   * @param to when an addition was asked for; {@link Long#MAX_VALUE} while it was not
-   * @param line of the removal's answer; 0 for who never was a member
+   * @param from when the removal was confirmed, or {@link Long#MIN_VALUE} if the user was never a
+   *     member
+   * @param to when the addition was requested, or {@link Long#MAX_VALUE} if it has not been
+   * @param line the log line of the removal's response, or 0 if the user was never a member
    */
   record Outside(long from, long to, long line) {
 
@@ -88,7 +89,7 @@ final class Memberships {
         });
   }
 
-  /** The time outside that a moment falls into. */
+  /** Returns the interval of non-membership that contains the time, or null. */
   @Nullable Outside outside(int room, int user, long time) {
     for (Outside one : times(room, user)) {
       if (one.holds(time)) {
@@ -98,19 +99,19 @@ final class Memberships {
     return null;
   }
 
-  /** Whether somebody is a member now, beyond doubt. */
+  /** Returns whether the user is certainly a member now. */
   boolean certainlyIn(int room, int user) {
     List<Outside> times = times(room, user);
     return !uncertain.getOrDefault(key(room, user), false)
         && (times.isEmpty() || times.getLast().to() != Long.MAX_VALUE);
   }
 
-  /** Whether a removal may have taken effect after a moment. */
+  /** Returns whether a removal may have taken effect after the given time. */
   boolean maybeRemovedSince(int room, int user, long time) {
     return removalEnds.getOrDefault(key(room, user), Long.MIN_VALUE) >= time;
   }
 
-  /** When a change was last asked for; the beginning for never. */
+  /** Returns when a change was last requested, or {@link Long#MIN_VALUE} if never. */
   long lastChange(int room, int user) {
     return lastChange.getOrDefault(key(room, user), Long.MIN_VALUE);
   }

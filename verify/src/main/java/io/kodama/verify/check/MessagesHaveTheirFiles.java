@@ -12,8 +12,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message that was accepted with files stands with exactly these. It may lack one that its sender
- * took back, and be deleted if somebody wished that. A file that was kept can be sent.
+ * Checks that a message accepted with files has exactly those files. It may lack a file that its
+ * sender deleted, and may be deleted if a user requested that. Also checks that a successfully
+ * uploaded file can be attached.
  */
 final class MessagesHaveTheirFiles implements Promise {
 
@@ -23,7 +24,7 @@ final class MessagesHaveTheirFiles implements Promise {
   private final SentFiles files;
   private final Wishes wishes;
 
-  /** By reader, then by message. */
+  /** Final reads by reader, then by message. */
   private final Map<Integer, Map<Long, Reading>> readings = new HashMap<>();
 
   MessagesHaveTheirFiles(SentFiles files, Wishes wishes) {
@@ -77,7 +78,10 @@ final class MessagesHaveTheirFiles implements Promise {
     }
   }
 
-  /** Whether another message may have taken the file: also one that was refused when repeated. */
+  /**
+   * Returns whether another message may have attached the file, including one whose retry was
+   * rejected.
+   */
   private static boolean maybe(Wish message) {
     return message.done() || message.loose();
   }

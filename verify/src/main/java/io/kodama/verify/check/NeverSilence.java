@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Every send and every question for a page is answered, by what was asked for or by an error, or
- * its connection ends; by the end of the run at the latest.
+ * Checks that, by the end of the run, every send and every page request has received a result or an
+ * error, or its connection has closed.
  */
 final class NeverSilence implements Promise {
 

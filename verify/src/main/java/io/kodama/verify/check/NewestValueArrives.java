@@ -10,28 +10,27 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Who is connected in the end and watches a room, whether for long or just since, has the newest of
- * each value that it keeps, all the same one, and none of a connection that has ended. Newest is
- * what its publisher heard itself; one value is older than another only if somebody had heard it
+ * Checks that every connection that watches a room at the end of the run has the same, newest
+ * version of each retained value, and no value of a closed connection. A value counts as newest if
+ * its publisher received it. One value is older than another only if a connection received it
  * before the other was published.
  *
- * <p>What was published before Redis, or the one process that is the server, lost its memory need
- * not be known.
+ * <p>Values published before Redis or the embedded server lost its data are exempt.
  */
 final class NewestValueArrives implements Promise {
 
   /**
-   * So long after its client lost it a connection has ended for the server too, and for others when
-   * the server was killed.
+   * The maximum time from when a client loses a connection until the server treats it as closed, or
+   * the other servers do if that server was killed.
    */
   static final Duration BOUND = Duration.ofSeconds(90);
 
   private static final long BOUND_MICROS = TimeUnit.NANOSECONDS.toMicros(BOUND.toNanos());
 
-  /** A value as a connection has it. */
+  /** A value as one connection has it. */
   private record Held(long n, long line) {}
 
-  /** A connection that is open. */
+  /** An open connection. */
   private static final class Watcher {
     final Map<Slot, Held> values = new HashMap<>();
     List<Integer> rooms = List.of();
@@ -39,7 +38,7 @@ final class NewestValueArrives implements Promise {
     long line;
   }
 
-  /** A connection that has ended. */
+  /** A closed connection. */
   private record Ended(long at, long line) {}
 
   private final Findings findings = new Findings("The newest value arrives");
@@ -70,7 +69,8 @@ final class NewestValueArrives implements Promise {
       case Event.Told told when told.change().equals("removed") -> {
         Watcher watcher = watchers.get(told.conn());
         if (watcher != null) {
-          // What ends now is not heard of; whoever is back is told all that is left.
+          // A removed user does not see values being cleared, and receives all remaining values
+          // after rejoining.
           watcher.values.keySet().removeIf(slot -> slot.room() == told.room());
         }
       }
@@ -113,7 +113,10 @@ final class NewestValueArrives implements Promise {
     return findings.verdict("values from before Redis or the server lost its memory do not count");
   }
 
-  /** Whether nothing but the server can be the reason for what a connection lacks. */
+  /**
+   * Returns whether the connection certainly watches the room, so that only the server can be
+   * responsible for a missing value.
+   */
   private boolean watches(int conn, Watcher watcher, int room) {
     int user = facts.userOfConn(conn);
     return watcher.rooms.contains(room)

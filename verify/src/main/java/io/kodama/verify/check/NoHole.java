@@ -6,9 +6,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is newer than the {@code last_seq} of the welcome comes live, with nothing left out, as long
- * as the user stays a member. A gap of more than 2,000 messages is the exception that the server
- * allows itself: it is left to the client, who sees the jump.
+ * Checks that every message after the {@code last_seq} of the welcome frame is delivered live
+ * without gaps while the user is a member. The server may leave a gap of more than 2,000 messages
+ * to the client, which detects the jump.
  */
 final class NoHole implements Promise {
 
@@ -66,7 +66,10 @@ final class NoHole implements Promise {
     }
   }
 
-  /** Who hears late, as behind a stalled network, hears of it between the messages of then. */
+  /**
+   * A delayed client, such as one behind a stalled network, receives the room change in order with
+   * the messages of that time.
+   */
   private void told(Event.Told told) {
     Map<Integer, Last> rooms = last.get(told.conn());
     if (rooms != null && !told.change().equals("updated")) {
@@ -74,7 +77,7 @@ final class NoHole implements Promise {
     }
   }
 
-  /** Where a member comes or goes, the stream may begin or end anywhere. */
+  /** The stream may start or end at any position when the user's membership changes. */
   private void forget(Event.Change change) {
     last.forEach(
         (conn, rooms) -> {

@@ -4,8 +4,8 @@ import io.kodama.verify.history.Event;
 import io.kodama.verify.history.Row;
 
 /**
- * A page begins right after its cursor and leaves nothing out: whoever goes on from where it ends
- * has everything up to there, and nothing can appear behind.
+ * Checks that a page starts right after its cursor and has no gaps. A client that continues from
+ * the end of a page then has all earlier messages, and none can appear behind its cursor.
  */
 final class NoSkippedCursor implements Promise {
 

@@ -6,8 +6,8 @@ import io.kodama.verify.history.Event;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Who was removed from a room hears none of its events that were published later than {@link
- * MembersOnly#BOUND} after the answer, and who never was a member hears none at all.
+ * Checks that a removed user receives no live event published more than {@link MembersOnly#BOUND}
+ * after the response to the removal, and that a user who was never a member receives none.
  */
 final class NothingAfterLeaving implements Promise {
 

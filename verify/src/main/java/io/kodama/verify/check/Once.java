@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Every message of the history was sent by somebody, stands in it once however often it was
- * repeated, and has a {@code message_id} of its own.
+ * Checks that every message in the history was sent by a client, appears once regardless of
+ * retries, and has a unique {@code message_id}.
  */
 final class Once implements Promise {
 

@@ -6,8 +6,8 @@ import io.kodama.verify.history.Row;
 import java.util.List;
 
 /**
- * In a room, {@code seq} runs 1, 2, 3 … without gaps, and whoever saw a message at a place, live or
- * on a page, saw the one that stands there in the end.
+ * Checks that {@code seq} in each room runs 1, 2, 3 … without gaps, and that every message seen
+ * live or in a page matches the final message at that position.
  */
 final class OneOrder implements Promise {
 

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * An old page and all changes since are a fresh page: what a device has put together over all
- * connections is, in every detail, what somebody reads who reads the room anew.
+ * Checks that an old page plus all later changes equals a fresh page. The state that a device
+ * assembled across all its connections must exactly match a fresh read of the room.
  */
 final class OneState implements Promise {
 
@@ -17,7 +17,7 @@ final class OneState implements Promise {
 
   private final Findings findings = new Findings("One state");
 
-  /** By reader, then by device, then by place in the room. */
+  /** States by reader, then by device, then by sequence number. */
   private final Map<Integer, Map<String, Map<Long, Copy>>> copies = new TreeMap<>();
 
   @Override

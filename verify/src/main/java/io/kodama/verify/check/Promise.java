@@ -3,14 +3,14 @@ package io.kodama.verify.check;
 import io.kodama.verify.history.Event;
 
 /**
- * One promise, to be proven or refuted from the events of a run and the history at its end. One
- * thread, one run.
+ * Checks one guarantee against the events of a run and the final history. An instance is used by
+ * one thread for one run.
  */
 interface Promise {
 
-  /** The next event; {@link Facts} knows it already. */
+  /** Processes the next event, which {@link Facts} has already processed. */
   void see(Event event, long line);
 
-  /** After the last event. */
+  /** Returns the result. Called after the last event. */
   Verdict verdict();
 }

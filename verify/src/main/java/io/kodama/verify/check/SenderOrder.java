@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.stream.LongStream;
 
 /**
- * Messages that one connection sends to one room stand in the order sent. Judged are those that
- * went plainly: sent once, refused never, acked on that connection. One that was refused or had to
- * be repeated on another connection may rightly stand later.
+ * Checks that the messages that one connection sends to one room are stored in send order. Only
+ * messages that were sent once, never rejected and acked on that connection count. A message that
+ * was rejected or retried on another connection may legitimately be stored later.
  */
 final class SenderOrder implements Promise {
 

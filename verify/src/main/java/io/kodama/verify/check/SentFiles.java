@@ -10,20 +10,20 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The files that people sent, and what was wished of them and of the messages that have them. */
+/** Tracks the uploaded files and the operations on them and on their messages. */
 final class SentFiles {
 
-  /** One of them. */
+  /** An uploaded file. */
   static final class SentFile {
     final Event.Upload event;
     final long line;
     boolean kept;
     long answerLine;
 
-    /** Messages that were to have it: one, as a rule. */
+    /** The sends that tried to attach the file, usually one. */
     final List<Wish> messages = new ArrayList<>();
 
-    /** Wishes that it be gone, or its message. */
+    /** The requests to delete the file or its message. */
     final List<Wish> removals = new ArrayList<>();
 
     SentFile(Event.Upload event, long line) {
@@ -31,17 +31,17 @@ final class SentFiles {
       this.line = line;
     }
 
-    /** Whether it may be gone at a moment. */
+    /** Returns whether the file may be deleted at the given time. */
     boolean maybeGone(long at) {
       return removals.stream().anyMatch(wish -> wish.event.at() <= at);
     }
 
-    /** Whether its message may do without it. */
+    /** Returns whether its message may lack the file because the sender requested its deletion. */
     boolean maybeTakenBack() {
       return removals.stream().anyMatch(wish -> wish.event.deed() == Deed.TAKE_BACK_FILE);
     }
 
-    /** The wish after whose answer nobody has it any more; null when there was none before. */
+    /** Returns a deletion that was confirmed before the given time, or null if there is none. */
     @Nullable Wish goneBefore(long at) {
       return removals.stream()
           .filter(wish -> wish.answer != null && wish.answer.done() && wish.answer.at() < at)
@@ -55,7 +55,7 @@ final class SentFiles {
   private final Wishes wishes;
 
   /**
-   * @param wishes has seen every event before
+   * @param wishes must process each event before this index does
    */
   SentFiles(Wishes wishes) {
     this.wishes = wishes;
@@ -94,7 +94,7 @@ final class SentFiles {
     }
   }
 
-  /** The files that a wish is about. */
+  /** Returns the files that an operation refers to. */
   List<SentFile> of(Wish wish) {
     if (wish.event.deed() != Deed.SEND_FILES && wish.event.deed() != Deed.TAKE_BACK_FILE) {
       return List.of();

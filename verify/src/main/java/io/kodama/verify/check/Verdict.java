@@ -3,13 +3,13 @@ package io.kodama.verify.check;
 import java.util.List;
 
 /**
- * What became of a promise.
+ * The result of checking one guarantee.
  *
- * @param promise its name and words
- * @param checked how many cases were held against it: none proves nothing
- * @param broken how many of them broke it
- * @param examples some of those, the shortest first
- * @param note what else is worth knowing; may be empty
+ * @param promise the name of the guarantee
+ * @param checked the number of cases checked; zero proves nothing
+ * @param broken the number of cases that violated it
+ * @param examples some of the violations, shortest first
+ * @param note additional information, possibly empty
  */
 public record Verdict(
     String promise, long checked, long broken, List<Violation> examples, String note) {

@@ -4,10 +4,10 @@ import io.kodama.verify.history.Row;
 import java.util.List;
 
 /**
- * One case in which a promise was broken.
+ * One violation of a guarantee.
  *
- * @param lines the lines of the log that prove it, ascending
- * @param stored the rows of the history that prove it
+ * @param lines the log lines that prove it, ascending
+ * @param stored the history rows that prove it
  */
 public record Violation(String sentence, List<Long> lines, List<Row> stored) {
 

@@ -11,10 +11,10 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What people wished of messages that change, and what was answered. */
+/** Tracks the requested message operations and their responses. */
 final class Wishes {
 
-  /** A wish with its answer; one without is nobody's to judge. */
+  /** An operation and its response. An operation without a response cannot be checked. */
   static final class Wish {
     final Event.Wish event;
     final long line;
@@ -30,7 +30,7 @@ final class Wishes {
       return answer != null && answer.done();
     }
 
-    /** Whether it may have been done, or done again, at any time. */
+    /** Returns whether the operation may have been applied, or applied again, at any time. */
     boolean loose() {
       return answer == null || answer.tries() > 1;
     }
@@ -61,17 +61,19 @@ final class Wishes {
     }
   }
 
-  /** A wish that was seen. */
+  /** Returns an operation that was already recorded. */
   Wish numbered(int number) {
     return Objects.requireNonNull(byNumber.get(number));
   }
 
-  /** By message, in the order in which they were wished. */
+  /** Returns the operations of each message in request order. */
   Map<Long, List<Wish>> byMessage() {
     return byMessage;
   }
 
-  /** Wordings that may yet be written, as nobody knows what became of them. */
+  /**
+   * Returns the texts that may still be written because the outcome of their operation is unknown.
+   */
   Set<Long> openWordings() {
     Set<Long> open = new HashSet<>();
     for (Wish wish : byNumber.values()) {

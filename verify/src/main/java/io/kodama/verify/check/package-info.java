@@ -1,7 +1,7 @@
 /**
- * Holds what clients saw against what is promised: each {@link io.kodama.verify.check.Promise} is a
- * class of its own, reads the events once in order, and ends with a {@link
- * io.kodama.verify.check.Verdict}. Nothing here knows a server.
+ * Checks what clients observed against the guarantees. Each {@link io.kodama.verify.check.Promise}
+ * is a separate class that reads the events once, in order, and returns a {@link
+ * io.kodama.verify.check.Verdict}. This package does not access a server.
  */
 @NullMarked
 package io.kodama.verify.check;

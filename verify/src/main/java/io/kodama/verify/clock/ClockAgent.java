@@ -25,19 +25,20 @@ import java.util.jar.JarFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has every clock of {@code java.time} add what a file says, in milliseconds, to the time: {@code
- * -javaagent:kodama-verify-clock.jar=FILE}. {@link System#nanoTime} stays true, as it does when the
- * clock of a machine is set; {@link System#currentTimeMillis} too, which the server does not use.
+ * A Java agent that offsets every {@code java.time} clock by the number of milliseconds in a file:
+ * {@code -javaagent:kodama-verify-clock.jar=FILE}. {@link System#nanoTime} is unaffected, as when a
+ * machine's clock is set. {@link System#currentTimeMillis}, which the server does not use, is
+ * unaffected too.
  */
 public final class ClockAgent implements ClassFileTransformer {
 
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long HOUR_MILLIS = TimeUnit.HOURS.toMillis(1);
 
-  /** Makes every instant. */
+  /** The class that creates every current instant. */
   private static final String CLOCK = "java/time/Clock";
 
-  /** It, and those that tell milliseconds without it. */
+  /** That class, and the clocks that return milliseconds without using it. */
   private static final Set<String> CLOCKS =
       Set.of(CLOCK, "java/time/Clock$SystemClock", "java/time/Clock$SystemInstantSource");
 
@@ -48,7 +49,7 @@ public final class ClockAgent implements ClassFileTransformer {
 
   private ClockAgent() {}
 
-  /** Called by the JVM before the program. */
+  /** Called by the JVM before the main method. */
   public static void premain(String file, Instrumentation jvm)
       throws IOException, URISyntaxException, ClassNotFoundException, UnmodifiableClassException {
     Path jar =
@@ -62,7 +63,9 @@ public final class ClockAgent implements ClassFileTransformer {
     Thread.ofPlatform().name("wall-clock").daemon().start(() -> follow(Path.of(file)));
   }
 
-  /** The JVM keeps silent about a transformer that fails. */
+  /**
+   * Checks that the offset takes effect, because the JVM ignores a failing transformer silently.
+   */
   private static void prove() {
     WallClock.set(HOUR_MILLIS);
     long off = InstantSource.system().millis() - System.currentTimeMillis();
@@ -77,7 +80,7 @@ public final class ClockAgent implements ClassFileTransformer {
       try {
         WallClock.set(Long.parseLong(Files.readString(file).strip()));
       } catch (IOException | NumberFormatException e) {
-        // Not there yet: the clock stays as it is.
+        // The file does not exist yet, so use no offset.
         WallClock.set(0);
       }
       LockSupport.parkNanos(LOOK_NANOS);
@@ -105,7 +108,7 @@ public final class ClockAgent implements ClassFileTransformer {
   private static CodeTransform shifting() {
     return (code, element) -> {
       if (element instanceof ReturnInstruction instruction) {
-        // No switch: the class that the compiler would make for it is one too many for two loaders.
+        // Avoids a switch, because its synthetic class would not work across the two class loaders.
         ClassDesc type = instruction.typeKind() == TypeKind.LONG ? ConstantDescs.CD_long : INSTANT;
         code.invokestatic(WALL_CLOCK, "shifted", MethodTypeDesc.of(type, type));
       }

@@ -3,28 +3,29 @@ package io.kodama.verify.clock;
 import java.time.Instant;
 
 /**
- * How far off the clock of this JVM is. Called by the JDK's own clocks once {@link ClockAgent} has
- * changed them, so it lives in the boot class loader and uses nothing but the JDK. Any thread.
+ * The offset of this JVM's wall clock. The JDK's clocks call it after {@link ClockAgent} has
+ * instrumented them, so it is loaded by the boot class loader and depends only on the JDK.
+ * Thread-safe.
  */
 public final class WallClock {
 
-  @SuppressWarnings("NonFinalStaticField") // there is one clock in a JVM
+  @SuppressWarnings("NonFinalStaticField") // A JVM has only one wall clock.
   private static volatile long offMillis;
 
   private WallClock() {}
 
-  /** Sets it; zero is right. */
+  /** Sets the offset. Zero restores the real time. */
   public static void set(long newOffMillis) {
     offMillis = newOffMillis;
   }
 
-  /** The time that the JVM believes, from the true one. */
+  /** Returns the real time plus the offset. */
   public static Instant shifted(Instant instant) {
     long off = offMillis;
     return off == 0 ? instant : instant.plusMillis(off);
   }
 
-  /** The same of milliseconds since the epoch. */
+  /** Returns the real time plus the offset, in epoch milliseconds. */
   public static long shifted(long millis) {
     return millis + offMillis;
   }

@@ -1,6 +1,6 @@
 /**
- * A Java agent that sets the wall clock of one JVM wrong while it runs, without a change to the
- * program: a jar of its own, and loaded by the server under test, not by this tool.
+ * A Java agent that skews the wall clock of a running JVM without changing the program. It is
+ * packaged as a separate jar and loaded by the server under test, not by this tool.
  */
 @NullMarked
 package io.kodama.verify.clock;

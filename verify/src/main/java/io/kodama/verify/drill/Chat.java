@@ -18,8 +18,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Three people who are in some rooms together and keep saying something, each every few hundredths
- * of a second, until they are silenced. One thread calls.
+ * The workload of the drill: three users who share several rooms and each send a message every 50
+ * ms until paused. Must be called from a single thread.
  */
 final class Chat implements AutoCloseable {
 
@@ -28,7 +28,7 @@ final class Chat implements AutoCloseable {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  /** Longer than anything may take that is to come at all. */
+  /** Longer than any expected event may take. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private final KodamaApi server;
@@ -40,7 +40,7 @@ final class Chat implements AutoCloseable {
   private volatile boolean silent;
   private volatile boolean over;
 
-  /** Registers them, and has them begin. */
+  /** Registers the users and starts sending. */
   Chat(URI uri) {
     server = KodamaApi.at(uri);
     speakers =
@@ -84,7 +84,7 @@ final class Chat implements AutoCloseable {
     return speakers;
   }
 
-  /** The files that one of them sends. */
+  /** Returns the file uploads of one of the users. */
   Enclosures enclosures() {
     return enclosures;
   }
@@ -94,21 +94,21 @@ final class Chat implements AutoCloseable {
     enclosures.beSilent();
   }
 
-  /** They speak again, once all are connected. */
+  /** Resumes sending once all users are connected. */
   void goOn() {
     await(() -> speakers.stream().allMatch(Speaker::isOnline));
     silent = false;
     enclosures.goOn();
   }
 
-  /** What was said from one moment up to another. */
+  /** Returns the messages sent from {@code from}, inclusive, to {@code to}, exclusive. */
   List<Said> said(long from, long to) {
     synchronized (said) {
       return said.stream().filter(one -> one.at >= from && one.at < to).toList();
     }
   }
 
-  /** Every message that had come to somebody before a moment. */
+  /** Returns every message that any user had received before the given time. */
   Collection<Heard> heardBefore(long moment) {
     Map<String, Heard> byMessage = new HashMap<>();
     for (Speaker speaker : speakers) {
@@ -117,25 +117,31 @@ final class Chat implements AutoCloseable {
     return byMessage.values();
   }
 
-  /** How long after a moment everybody has heard something from everybody that was said then. */
+  /**
+   * Waits until every user has received a message that every user sent after the given time.
+   * Returns the elapsed time, or empty on timeout.
+   */
   Optional<Duration> flowSince(long moment) {
     return await(() -> speakers.stream().allMatch(one -> one.hears(speakers, moment)))
         ? Optional.of(Duration.ofNanos(System.nanoTime() - moment))
         : Optional.empty();
   }
 
-  /** Whether all of it is acked, in time. */
+  /** Returns whether all the messages are acked before the timeout. */
   boolean awaitAcks(List<Said> messages) {
     return await(() -> messages.stream().allMatch(Said::isAcked));
   }
 
-  /** How many of these messages have not come to somebody, in time; counted for each person. */
+  /**
+   * Waits for the messages to be delivered, and returns the number still missing, summed over all
+   * users.
+   */
   int unheard(List<Said> messages) {
     await(() -> speakers.stream().allMatch(one -> one.misses(messages) == 0));
     return speakers.stream().mapToInt(one -> one.misses(messages)).sum();
   }
 
-  /** What the server has, read until it has all of these, or for long enough. */
+  /** Reads the server's history until it contains all the messages or the timeout expires. */
   Transcript transcript(List<Said> messages) {
     Transcript transcript = new Transcript(rooms);
     if (!await(() -> read(transcript) && messages.stream().allMatch(transcript::has))) {
@@ -153,7 +159,7 @@ final class Chat implements AutoCloseable {
     }
   }
 
-  /** Whether something comes to be so, in time. */
+  /** Returns whether the condition becomes true before the timeout. */
   static boolean await(BooleanSupplier condition) {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (!condition.getAsBoolean()) {

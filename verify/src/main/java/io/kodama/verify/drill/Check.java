@@ -1,10 +1,10 @@
 package io.kodama.verify.drill;
 
 /**
- * Something that must be so after the restore.
+ * A condition that must hold after the restore.
  *
- * @param cases how often it was looked at: never proves nothing
- * @param broken how often it was not so
+ * @param cases the number of cases checked; zero proves nothing
+ * @param broken the number of cases that violated it
  */
 record Check(String what, int cases, int broken) {
 

@@ -12,15 +12,18 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Somebody deletes all messages, then the machines of all databases are lost, and a backup brings
- * back the moment before the mistake. RabbitMQ keeps what it has, and people's clients remember
- * what they were told.
+ * The point-in-time recovery scenario. An operator deletes all messages by mistake, all database
+ * machines are lost, and a backup restores the moment before the mistake. RabbitMQ keeps its
+ * queues, and clients keep what they received.
  */
 final class Disaster {
 
   private static final Duration ANSWER = Duration.ofSeconds(30);
 
-  /** So many are said once more after the restore, of those that it lost and of those it kept. */
+  /**
+   * The number of messages to resend after the restore, from each of the lost and the surviving
+   * messages.
+   */
   private static final int AGAIN = 100;
 
   private final LocalCluster cluster;
@@ -36,7 +39,7 @@ final class Disaster {
     this.progress = progress;
   }
 
-  /** From the loss until everybody heard everybody again. */
+  /** Returns the time from the loss until messages flowed between all users again. */
   Duration downtime() {
     return downtime;
   }
@@ -75,9 +78,9 @@ final class Disaster {
   }
 
   /**
-   * What people say last is acked and not stored, as the worker has died before.
+   * Destroys all data. The worker is killed first, so the last messages are acked but not stored.
    *
-   * @return from when on
+   * @return the time from which messages were no longer stored
    */
   private long loseEverything(PostgresServer primary) {
     cluster.part("worker-1").kill();
@@ -138,7 +141,10 @@ final class Disaster {
         enclosures.of(chat.heardBefore(before)));
   }
 
-  /** A refresh token that was given out after the moment is not in the backup. */
+  /**
+   * Checks that sessions survive. A refresh token issued after the recovery point is not in the
+   * backup.
+   */
   private Check signIns(Speaker renewed) {
     List<Speaker> others = chat.speakers().stream().filter(one -> one != renewed).toList();
     if (!renewed.renewsSignIn()) {

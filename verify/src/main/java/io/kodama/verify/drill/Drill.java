@@ -13,12 +13,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * The whole rehearsal: while people chat and the log of the database is streamed to a backup, each
- * service loses what it works with; then a {@link Disaster} takes all data.
+ * Runs the disaster recovery drill. While users chat and the write-ahead log streams to a backup,
+ * one node of each service is killed. Then a {@link Disaster} destroys all data.
  */
 final class Drill {
 
-  /** How long people go on without what was lost. */
+  /** How long the workload continues without the killed node. */
   private static final Duration REST = Duration.ofSeconds(5);
 
   private final LocalCluster cluster;
@@ -26,7 +26,7 @@ final class Drill {
   private final Consumer<String> progress;
 
   /**
-   * @param cluster a highly available one, not brought up
+   * @param cluster a highly available cluster that has not been started
    */
   Drill(LocalCluster cluster, Backup backup, Consumer<String> progress) {
     this.cluster = cluster;
@@ -73,7 +73,7 @@ final class Drill {
     return mend(chat, what, part, lost, flow, "");
   }
 
-  /** A standby takes the place of the primary when somebody says so, and that takes its time. */
+  /** Kills the primary. A standby takes over only after a manual promotion, which takes time. */
   private Loss losePrimary(Chat chat, PostgresGroup databases) {
     String what = "the primary of PostgreSQL";
     Part primary = databases.primary();
@@ -92,7 +92,7 @@ final class Drill {
     return lost;
   }
 
-  /** Starts what was killed, and accounts for what was said since. */
+  /** Restarts the killed node, and checks the messages sent since the kill. */
   private Loss mend(
       Chat chat, String what, Part part, long lost, Optional<Duration> flow, String since) {
     part.start();

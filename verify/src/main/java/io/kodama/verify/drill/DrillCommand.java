@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code drill …} of the command line. */
+/** The {@code drill} command. */
 @Command(
     name = "drill",
     description = {
@@ -65,7 +65,7 @@ public final class DrillCommand implements Callable<Integer> {
         return new Drill(cluster, backup, this::say).run();
       } finally {
         say("Stopping everything.");
-        Thread.interrupted(); // which is not for what cleans up
+        Thread.interrupted(); // Clears the interrupt flag so that it does not abort the cleanup.
       }
     }
   }

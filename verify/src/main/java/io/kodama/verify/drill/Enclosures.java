@@ -26,8 +26,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
- * Files that somebody sends to rooms, each in a message of its own, until the end. Their bytes
- * follow from their names. A virtual thread sends; any other may ask.
+ * Uploads files to the rooms until closed, each in a separate message. The content of a file is
+ * derived from its name. A virtual thread uploads, and any other thread may query.
  */
 final class Enclosures implements AutoCloseable {
 
@@ -39,7 +39,7 @@ final class Enclosures implements AutoCloseable {
   private final KodamaApi api;
   private final List<String> rooms;
 
-  /** By the {@code client_id} of the message: the name of its file. */
+  /** Maps the {@code client_id} of each message to the name of its file. */
   private final Map<String, String> sent = new HashMap<>();
 
   private final Thread thread = Thread.ofVirtual().name("enclosures").unstarted(this::run);
@@ -47,7 +47,7 @@ final class Enclosures implements AutoCloseable {
   private volatile boolean over;
 
   /**
-   * @param api of somebody who is in all of these rooms
+   * @param api the API of a user who is a member of all the rooms
    */
   Enclosures(KodamaApi api, List<String> rooms) {
     this.api = api;
@@ -72,7 +72,7 @@ final class Enclosures implements AutoCloseable {
         try {
           send(rooms.get(number % rooms.size()), "enclosure-" + number);
         } catch (ProblemException | UncheckedIOException notNow) {
-          // nobody counts on a file that the server did not say that it has
+          // Ignored. The checks only expect files that the server confirmed.
         }
       }
       LockSupport.parkNanos(PAUSE_NANOS);
@@ -85,7 +85,7 @@ final class Enclosures implements AutoCloseable {
     synchronized (sent) {
       sent.put(clientId.toString(), name);
     }
-    // As all that is said: when.
+    // As in every drill message, the content is the send time.
     String content = String.valueOf(System.nanoTime());
     api.send(NewPost.to(room, content).withClientId(clientId).withFiles(List.of(file.fileId())));
   }
@@ -97,7 +97,7 @@ final class Enclosures implements AutoCloseable {
     return bytes;
   }
 
-  /** Deletes a few messages from before a moment, and with them their files. */
+  /** Deletes a few messages from before the given time, together with their files. */
   void deleteSome(Instant before) {
     String room = rooms.getFirst();
     ofRoom(room).stream()
@@ -106,7 +106,7 @@ final class Enclosures implements AutoCloseable {
         .forEach(one -> api.posts().delete(room, one.seq()));
   }
 
-  /** Those of the messages that had come to somebody. */
+  /** Returns the file names of the given received messages. */
   Set<String> of(Collection<Heard> heard) {
     synchronized (sent) {
       return heard.stream()
@@ -117,9 +117,9 @@ final class Enclosures implements AutoCloseable {
   }
 
   /**
-   * Opens every file that any message of the rooms has.
+   * Downloads and verifies every file of every message in the rooms.
    *
-   * @param wanted names that must be among them
+   * @param wanted the names that must be among them
    */
   Check check(String what, Set<String> wanted) {
     Set<String> missing = new HashSet<>(wanted);

@@ -1,8 +1,8 @@
 package io.kodama.verify.drill;
 
 /**
- * A message as somebody got it, which happens after it was stored.
+ * A message as a user received it, which is always after it was stored.
  *
- * @param at when, in nanoseconds of this process
+ * @param at the time of receipt, from {@link System#nanoTime}
  */
 record Heard(String roomId, long seq, String clientId, long at) {}

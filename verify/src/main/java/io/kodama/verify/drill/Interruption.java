@@ -4,8 +4,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Has Ctrl-C interrupt the thread that makes this, and the process wait until that thread has
- * cleaned up and closed it.
+ * Makes Ctrl-C interrupt the thread that created this object, and delays the exit of the process
+ * until that thread has cleaned up and closed it.
  */
 final class Interruption implements AutoCloseable {
 

@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What people noticed of the loss of one service.
+ * The effect on users of losing one service node.
  *
- * @param acked messages that were said from the loss on and acked
- * @param unanswered those that were not
- * @param missing acked messages that never came to be in the history
- * @param doubled acked messages that are in it more than once
- * @param flow how long it took until everybody heard everybody again; empty when it took too long
- * @param since what that is counted from
+ * @param acked the number of messages sent after the loss and acked
+ * @param unanswered the number of those messages that were not acked
+ * @param missing the number of acked messages that never appeared in the history
+ * @param doubled the number of acked messages that appear in it more than once
+ * @param flow the time until messages flowed between all users again, or empty on timeout
+ * @param since describes the point that this time is measured from
  */
 record Loss(
     String what,

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** What the drill showed, as tables and one last line. */
+/** The results of the drill, formatted as tables and a summary line. */
 record Report(List<Loss> losses, List<Check> checks, Duration downtime) {
 
   boolean held() {

@@ -2,7 +2,7 @@ package io.kodama.verify.drill;
 
 import java.util.UUID;
 
-/** A message that somebody has said; its content is when, in nanoseconds of this process. */
+/** A message that a user sent. Its content is the send time, from {@link System#nanoTime}. */
 final class Said {
 
   private static final long NEVER = Long.MIN_VALUE;
@@ -18,7 +18,7 @@ final class Said {
     this.roomId = roomId;
   }
 
-  /** Sends it, as the same message each time. */
+  /** Sends the message, with the same client ID on every call. */
   void send() {
     ackedAt = NEVER;
     by.send(this, () -> ackedAt = System.nanoTime());
@@ -32,7 +32,10 @@ final class Said {
     return isAcked() && ackedAt < moment;
   }
 
-  /** How long its sender has waited for the ack, up to now if there is none. */
+  /**
+   * Returns the nanoseconds that the sender waited for the ack, or has waited so far if there is
+   * none.
+   */
   long waited() {
     return (isAcked() ? ackedAt : System.nanoTime()) - at;
   }

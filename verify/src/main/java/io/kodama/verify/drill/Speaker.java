@@ -19,15 +19,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * A person who says something in one room after the other and hears the others, with the Java
- * client that applications use. Signed in once: there is no password to sign in with again.
+ * A user who sends to each room in turn and receives the other users' messages through the public
+ * Java client. The user signs in once and keeps no password to sign in again.
  */
 final class Speaker implements KodamaListener, AutoCloseable {
 
   private static final String DEVICE = "drill";
   private static final Backoff SOON = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(2));
 
-  /** More than is said while nothing is acked. */
+  /** More than a user sends during an outage. */
   private static final int MOST_PENDING = 50_000;
 
   private final String userId;
@@ -35,7 +35,7 @@ final class Speaker implements KodamaListener, AutoCloseable {
   private final KodamaClient client;
   private final List<Heard> heard = new ArrayList<>();
 
-  /** When that was said which came last from each person. */
+  /** The send time of the newest message received from each user. */
   private final Map<String, Long> newest = new ConcurrentHashMap<>();
 
   private Speaker(KodamaApi api, Session session) {
@@ -73,7 +73,7 @@ final class Speaker implements KodamaListener, AutoCloseable {
     newest.merge(message.userId(), Long.parseLong(message.content()), Math::max);
   }
 
-  /** What had come before a moment. */
+  /** Returns the messages received before the given time. */
   List<Heard> heardBefore(long moment) {
     synchronized (heard) {
       return heard.stream().filter(one -> one.at() < moment).toList();
@@ -84,7 +84,7 @@ final class Speaker implements KodamaListener, AutoCloseable {
     return client.state() instanceof ConnectionState.Online;
   }
 
-  /** How many of these have not come to this person. */
+  /** Returns how many of the messages this user has not received. */
   int misses(List<Said> messages) {
     Set<String> wanted =
         messages.stream().map(one -> one.clientId.toString()).collect(Collectors.toSet());
@@ -94,13 +94,16 @@ final class Speaker implements KodamaListener, AutoCloseable {
     return wanted.size();
   }
 
-  /** Whether something has come from each of them that was said after a moment. */
+  /**
+   * Returns whether this user has received, from each of the others, a message sent after the given
+   * time.
+   */
   boolean hears(List<Speaker> others, long since) {
     return others.stream()
         .allMatch(other -> newest.getOrDefault(other.userId, Long.MIN_VALUE) >= since);
   }
 
-  /** Whether the sign-in lasts: the server takes the refresh token, and gives another. */
+  /** Refreshes the session, and returns whether the server accepted the refresh token. */
   boolean renewsSignIn() {
     try {
       tokens.token(Need.FRESH);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the server has of every room, as far as it was read. One thread at a time. */
+/** The server's history of every room, as far as it has been read. Not thread-safe. */
 final class Transcript {
 
   private static final int PAGE = 200;
@@ -21,13 +21,13 @@ final class Transcript {
     roomIds.forEach(id -> rooms.put(id, new ArrayList<>()));
   }
 
-  /** Gives the messages of a room after a place. */
+  /** Returns the messages of a room after a sequence number. */
   @FunctionalInterface
   interface Pages {
     MessagePage after(String roomId, long seq);
   }
 
-  /** Reads what has been added since the last time. */
+  /** Reads the messages added since the last call. */
   void readOn(KodamaApi api) {
     readOn((room, seq) -> api.messages(room, seq, null, PAGE));
   }
@@ -52,7 +52,7 @@ final class Transcript {
     return times.getOrDefault(said.clientId.toString(), 0);
   }
 
-  /** Whether the same message stands where somebody heard it. */
+  /** Returns whether the same message is stored at the position where a user received it. */
   boolean has(Heard heard) {
     List<Message> messages = rooms.getOrDefault(heard.roomId(), List.of());
     return heard.seq() <= messages.size()
@@ -63,7 +63,7 @@ final class Transcript {
     return rooms.values().stream().mapToInt(List::size).sum();
   }
 
-  /** Messages that do not stand right after the one before, or stand there once more. */
+  /** Returns the number of messages that are at the wrong position or duplicated. */
   int misplaced() {
     int wrong = 0;
     for (List<Message> messages : rooms.values()) {

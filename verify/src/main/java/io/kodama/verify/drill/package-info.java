@@ -1,6 +1,7 @@
 /**
- * The disaster drill: people chat on a cluster in which every service has a spare while one after
- * the other is lost, and then all data after a mistake, which a backup brings back.
+ * The disaster recovery drill. Users chat on a fully redundant cluster while one node of each
+ * service is killed in turn. Then all data is lost after an operator mistake and restored from a
+ * backup.
  */
 @NullMarked
 package io.kodama.verify.drill;

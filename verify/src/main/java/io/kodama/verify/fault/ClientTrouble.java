@@ -5,18 +5,18 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
-/** The network that some clients come through, as phones have it. */
+/** A fault in the network of some clients, as is typical of mobile networks. */
 record ClientTrouble(Kind kind, Duration time) implements Fault {
 
   private static final Duration FLAP = Duration.ofMillis(700);
 
-  /** What it does. */
+  /** The type of network fault. */
   enum Kind {
-    /** Nothing passes, either way. */
+    /** No data passes in either direction. */
     STALL,
-    /** Clients' ends are closed, servers' are not. */
+    /** The client side of each connection is closed, and the server side stays open. */
     HALF_CLOSE,
-    /** Every connection is reset again and again. */
+    /** Every connection is reset repeatedly. */
     FLAP
   }
 
@@ -30,7 +30,7 @@ record ClientTrouble(Kind kind, Duration time) implements Fault {
     return Set.of("client network");
   }
 
-  /** Flapping is done with when it has begun. */
+  /** Zero for flapping, which completes within {@link #begin}. */
   @Override
   public Duration lasts() {
     return kind == Kind.FLAP ? Duration.ZERO : time;

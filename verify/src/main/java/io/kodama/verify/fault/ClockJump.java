@@ -5,7 +5,7 @@ import io.kodama.verify.net.FakeClock;
 import java.time.Duration;
 import java.util.Set;
 
-/** One server's clock on the wall is an hour off for a while, and then jumps back. */
+/** Skews the wall clock of one server by an hour for a while, and then restores it. */
 record ClockJump(String target, Duration by, Duration lasts) implements Fault {
 
   @Override

@@ -3,7 +3,7 @@ package io.kodama.verify.fault;
 import java.time.Duration;
 import java.util.Set;
 
-/** PostgreSQL ends every connection, in whatever transaction it is. */
+/** Terminates every PostgreSQL connection, including those in a transaction. */
 record DbCut() implements Fault {
 
   @Override

@@ -4,7 +4,7 @@ import io.kodama.local.LocalFailure;
 import java.time.Duration;
 import java.util.Set;
 
-/** PostgreSQL's disk is full for a while; if it gave up, it is started again. */
+/** Fills the disk of PostgreSQL for a while, and restarts PostgreSQL if it exited. */
 record DbFull(Duration lasts) implements Fault {
 
   @Override

@@ -3,7 +3,7 @@ package io.kodama.verify.fault;
 import java.time.Duration;
 import java.util.Set;
 
-/** Somebody holds the table of messages for five seconds, so that nobody reads or writes it. */
+/** Locks the messages table for five seconds, blocking all reads and writes. */
 record DbSlow() implements Fault {
 
   private static final Duration LOCKED = Duration.ofSeconds(5);

@@ -3,7 +3,7 @@ package io.kodama.verify.fault;
 import java.time.Duration;
 import java.util.Set;
 
-/** Something bad that is done to one part of a cluster, or to some. A value; any thread. */
+/** A fault injected into one or more nodes of a cluster. Immutable and thread-safe. */
 public sealed interface Fault
     permits ClientTrouble,
         ClockJump,
@@ -20,26 +20,26 @@ public sealed interface Fault
         Restart,
         RollingUpgrade {
 
-  /** What it is done to, for people. */
+  /** Returns a human-readable name of the target. */
   String target();
 
-  /** The parts that no other fault may be done to meanwhile. */
+  /** Returns the nodes that no other fault may affect at the same time. */
   Set<String> touches();
 
-  /** From {@link #begin} to {@link #heal}; zero for what is over at once. */
+  /** Returns the time from {@link #begin} to {@link #heal}, or zero for an instantaneous fault. */
   Duration lasts();
 
   /**
-   * Whether recovery counts from the beginning, as after a kill that a supervisor answers at once;
-   * otherwise from the end of {@link #heal}.
+   * Returns whether recovery is measured from the start of the fault, as for a kill that a
+   * supervisor responds to immediately. Otherwise it is measured from the end of {@link #heal}.
    */
   default boolean countsFromBeginning() {
     return false;
   }
 
-  /** Does it. */
+  /** Injects the fault. */
   void begin(Site site);
 
-  /** Undoes it; what has to start again is launched and not waited for. */
+  /** Reverts the fault. Stopped processes are launched without waiting for them to be ready. */
   default void heal(Site site) {}
 }

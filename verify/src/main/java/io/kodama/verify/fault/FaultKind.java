@@ -18,7 +18,10 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 
-/** The kinds of faults by the names that a person says; each draws its target and length. */
+/**
+ * The fault types that can be selected on the command line. Each picks its target and duration at
+ * random.
+ */
 public enum FaultKind {
   KILL_GATEWAY("kill -9 of a gateway", random -> new Kill(any(GATEWAYS, random))),
   KILL_WORKER("kill -9 of a worker", random -> new Kill(any(WORKERS, random))),
@@ -92,12 +95,12 @@ public enum FaultKind {
       "network 100 ms slower between a server and Cassandra",
       random -> net(random, List.of(Service.CASSANDRA), NetTrouble.Kind.SLOW)),
 
-  /** Not of a cluster. */
+  /** Applies only to an embedded server. */
   KILL_EMBEDDED("kill -9 of the plain server", random -> new Kill("kodama"));
 
   private final String words;
 
-  @SuppressWarnings("ImmutableEnumChecker") // functions that hold nothing
+  @SuppressWarnings("ImmutableEnumChecker") // The functions are stateless.
   private final Function<SplittableRandom, Fault> draw;
 
   FaultKind(String words, Function<SplittableRandom, Fault> draw) {
@@ -105,12 +108,12 @@ public enum FaultKind {
     this.draw = draw;
   }
 
-  /** All that can be done to a cluster whose messages lie in PostgreSQL. */
+  /** Returns all fault types for a cluster that stores its messages in PostgreSQL. */
   public static List<FaultKind> ofCluster() {
     return ofCluster(0);
   }
 
-  /** All that can be done to a cluster with so many nodes of Cassandra. */
+  /** Returns all fault types for a cluster with the given number of Cassandra nodes. */
   public static List<FaultKind> ofCluster(int cassandraNodes) {
     return Arrays.stream(values()).filter(kind -> kind.fits(cassandraNodes)).toList();
   }
@@ -119,23 +122,23 @@ public enum FaultKind {
     return switch (this) {
       case KILL_EMBEDDED -> false;
       case KILL_CASSANDRA, PAUSE_CASSANDRA, RESTART_CASSANDRA -> cassandraNodes > 0;
-      // Nodes tell a server of each other, and it then reaches them past the network that is ours.
+      // With several nodes, a server discovers their real addresses and bypasses the proxy.
       case CASSANDRA_CUT, CASSANDRA_SILENT, CASSANDRA_SLOW -> cassandraNodes == 1;
       default -> true;
     };
   }
 
-  /** The servers whose clocks are set wrong. */
+  /** Returns the servers whose clocks can be skewed. */
   public static Set<String> clocked() {
     return Set.copyOf(CLOCKED);
   }
 
-  /** The name on the command line. */
+  /** Returns the name used on the command line. */
   public String flag() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** What it is, for people. */
+  /** Returns a human-readable description. */
   public String words() {
     return words;
   }

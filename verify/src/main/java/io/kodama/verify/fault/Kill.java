@@ -3,7 +3,7 @@ package io.kodama.verify.fault;
 import java.time.Duration;
 import java.util.Set;
 
-/** {@code kill -9} of one part, which is started again at once. */
+/** Kills one node with {@code kill -9} and restarts it immediately. */
 record Kill(String target) implements Fault {
 
   @Override

@@ -5,18 +5,18 @@ import io.kodama.verify.net.Proxy;
 import java.time.Duration;
 import java.util.Set;
 
-/** The network between one server and one service. */
+/** A fault in the network between one server and one service. */
 record NetTrouble(String server, Service service, Kind kind, Duration lasts) implements Fault {
 
   private static final Duration DELAY = Duration.ofMillis(100);
 
-  /** What it does. */
+  /** The type of network fault. */
   enum Kind {
-    /** Connections end, new ones are refused. */
+    /** Existing connections are closed and new ones are refused. */
     CUT,
-    /** Nothing passes, and nobody is told. */
+    /** No data passes, and neither side sees an error. */
     SILENT,
-    /** Each piece takes 100 ms longer, either way. */
+    /** Each chunk of data is delayed by 100 ms in both directions. */
     SLOW
   }
 

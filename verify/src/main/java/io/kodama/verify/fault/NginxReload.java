@@ -3,7 +3,7 @@ package io.kodama.verify.fault;
 import java.time.Duration;
 import java.util.Set;
 
-/** Nginx reads its configuration again. */
+/** Reloads the nginx configuration. */
 record NginxReload() implements Fault {
 
   @Override

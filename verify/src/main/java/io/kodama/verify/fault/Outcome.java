@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What became of one fault.
+ * The result of one injected fault.
  *
- * @param began after the beginning of the run
- * @param over when messages flowed again, or waiting for that was given up
- * @param recovery how long it took until messages flowed again for everybody; empty when it took
- *     too long, or the fault could not be done
- * @param itself how long what was killed took to answer again, which is part of the recovery only
- *     where nothing else could do its work; empty for what was not killed
- * @param problem why it could not be done; empty when it was
+ * @param began the start of the fault, relative to the start of the run
+ * @param over when messages flowed again or the wait timed out
+ * @param recovery the time until messages flowed again for all users; empty on timeout or if the
+ *     fault could not be injected
+ * @param itself the time until the killed node responded again, which is part of the recovery only
+ *     if no other node could take over; empty if nothing was killed
+ * @param problem why the fault could not be injected, or empty if it was
  */
 public record Outcome(
     FaultKind kind,

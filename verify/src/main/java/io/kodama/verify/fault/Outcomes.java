@@ -8,14 +8,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What all faults of one kind came to.
+ * The aggregated results of all faults of one type.
  *
- * @param done how often it was done
- * @param stuck how often messages did not flow again in time
- * @param alone the worst recovery of those that no other fault overlapped
- * @param among the worst of those that others did
- * @param itself the longest that what was killed took by itself to answer again
- * @param problems why it could not be done, where it could not
+ * @param done the number of faults injected
+ * @param stuck the number of times that messages did not flow again in time
+ * @param alone the worst recovery time of faults that overlapped no other
+ * @param among the worst recovery time of faults that overlapped another
+ * @param itself the longest time until a killed node responded again
+ * @param problems the reasons why faults could not be injected
  */
 public record Outcomes(
     FaultKind kind,
@@ -30,8 +30,8 @@ public record Outcomes(
   private static final Duration GATEWAY_GOAL = Duration.ofSeconds(3);
 
   /**
-   * @param some those of the kind
-   * @param all those of the run
+   * @param some the results of this fault type
+   * @param all the results of the whole run
    */
   public static Outcomes of(FaultKind kind, List<Outcome> some, List<Outcome> all) {
     Map<Boolean, List<Outcome>> overlapped =
@@ -60,7 +60,7 @@ public record Outcomes(
     return kind == FaultKind.KILL_GATEWAY ? GATEWAY_GOAL : GOAL;
   }
 
-  /** As a row of a table in Markdown. */
+  /** Formats the results as a Markdown table row. */
   public String row() {
     String judged =
         done == 0

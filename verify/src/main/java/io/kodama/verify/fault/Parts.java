@@ -3,7 +3,7 @@ package io.kodama.verify.fault;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** The names of a cluster's parts, and draws among them. */
+/** The names of a cluster's nodes, and random selection among them. */
 final class Parts {
 
   static final List<String> GATEWAYS = List.of("gateway-1", "gateway-2");
@@ -14,7 +14,7 @@ final class Parts {
   static final List<String> SERVERS =
       List.of("gateway-1", "gateway-2", "worker-1", "worker-2", "api-1", "api-2");
 
-  /** Servers whose clock can be set. */
+  /** The servers whose clock can be skewed. */
   static final List<String> CLOCKED = List.of("gateway-2", "worker-2", "api-2");
 
   private Parts() {}

@@ -3,7 +3,10 @@ package io.kodama.verify.fault;
 import java.time.Duration;
 import java.util.Set;
 
-/** {@code SIGSTOP} of one part and all its children, and {@code SIGCONT} a while later. */
+/**
+ * Suspends one node and all its child processes with {@code SIGSTOP}, and resumes them later with
+ * {@code SIGCONT}.
+ */
 record Pause(String target, Duration lasts) implements Fault {
 
   @Override

@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * One RabbitMQ node believes that it is out of memory or disk: the whole cluster takes no messages
- * from anybody until that is over.
+ * Raises a memory or disk alarm on one RabbitMQ node. The whole cluster blocks publishers until the
+ * alarm clears.
  */
 record RabbitAlarm(String target, Resource resource, Duration lasts) implements Fault {
 
-  /** What runs out. */
+  /** The resource that the alarm is raised for. */
   enum Resource {
     MEMORY,
     DISK

@@ -4,7 +4,9 @@ import io.kodama.local.RabbitNode;
 import java.time.Duration;
 import java.util.Set;
 
-/** RabbitMQ nodes are killed and started again at once: the one that leads most queues, or all. */
+/**
+ * Kills and immediately restarts either the RabbitMQ node that leads the most queues or all nodes.
+ */
 record RabbitDown(boolean all) implements Fault {
 
   @Override

@@ -3,7 +3,7 @@ package io.kodama.verify.fault;
 import java.time.Duration;
 import java.util.Set;
 
-/** Redis loses all that it knew, but not its connections. */
+/** Deletes all data in Redis without closing its connections. */
 record RedisFlush() implements Fault {
 
   @Override

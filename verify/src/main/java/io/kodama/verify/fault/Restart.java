@@ -3,7 +3,7 @@ package io.kodama.verify.fault;
 import java.time.Duration;
 import java.util.Set;
 
-/** One part is asked to end, and started again at once. */
+/** Stops one node gracefully and restarts it immediately. */
 record Restart(String target) implements Fault {
 
   @Override

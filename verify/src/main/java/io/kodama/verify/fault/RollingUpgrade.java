@@ -5,7 +5,7 @@ import io.kodama.local.Part;
 import java.time.Duration;
 import java.util.Set;
 
-/** Every server is stopped in order, drained, and started again, one after the other. */
+/** Gracefully stops, drains and restarts every server, one at a time. */
 record RollingUpgrade() implements Fault {
 
   private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -26,8 +26,8 @@ record RollingUpgrade() implements Fault {
   }
 
   /**
-   * Another fault may have taken what a server needs, so that it waits for that, or gives up and is
-   * started again, as by any supervisor.
+   * Retries the start as a supervisor would. A concurrent fault may have stopped a dependency, in
+   * which case the server waits for it or exits.
    */
   private static void startPatiently(Part server) {
     long end = System.nanoTime() + PATIENCE.toNanos();

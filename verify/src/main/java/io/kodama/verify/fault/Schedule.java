@@ -8,25 +8,25 @@ import java.util.Random;
 import java.util.SplittableRandom;
 
 /**
- * What happens when. The same seed, length and kinds give the same schedule. Kinds come as from a
- * deck that is shuffled again when it is through, so that each has its turn; the time between two
- * is random, and shorter than many of them last: they overlap.
+ * A schedule of faults, determined by the seed, the run length and the fault types. Types are drawn
+ * from a deck that is reshuffled when it is exhausted, so that every type occurs. The gaps between
+ * faults are random and shorter than many faults last, so faults overlap.
  */
 public record Schedule(List<Planned> faults) {
 
   private static final double SHORTEST_MEAN_GAP = 5;
   private static final double LONGEST_MEAN_GAP = 15;
 
-  /** Before the first, so that there is something to disturb. */
+  /** The seconds before the first fault, so that traffic is already flowing. */
   private static final double WARM_UP = 8;
 
-  /** The last begins so long before the end of the run, at the latest. */
+  /** The last fault starts at least this many seconds before the end of the run. */
   private static final double REST = 30;
 
   /**
-   * A fault to come.
+   * A scheduled fault.
    *
-   * @param at after the beginning of the run
+   * @param at the start time, relative to the start of the run
    */
   public record Planned(Duration at, FaultKind kind, Fault fault) {}
 
@@ -34,7 +34,10 @@ public record Schedule(List<Planned> faults) {
     faults = List.copyOf(faults);
   }
 
-  /** Each kind once, in an order drawn by the seed, all at no particular moment. */
+  /**
+   * Returns a schedule with each type once, in an order determined by the seed and without start
+   * times.
+   */
   public static Schedule round(long seed, List<FaultKind> kinds) {
     SplittableRandom random = new SplittableRandom(seed);
     List<FaultKind> deck = new ArrayList<>(kinds);
@@ -57,7 +60,7 @@ public record Schedule(List<Planned> faults) {
       }
       FaultKind kind = deck.removeLast();
       faults.add(new Planned(Duration.ofMillis((long) (at * 1000)), kind, kind.draw(random)));
-      // Between half and one and a half of the mean: never none, never very long.
+      // Between 0.5 and 1.5 times the mean, so that a gap is never zero or very long.
       at += mean * (0.5 + random.nextDouble());
     }
     return new Schedule(faults);

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What faults are done to.
+ * The environment that faults are injected into.
  *
- * @param phones the networks that some clients come through
- * @param clock empty when clocks cannot be set here
- * @param disk empty when the database's disk cannot be filled here
+ * @param phones the proxies that some clients connect through
+ * @param clock empty if clocks cannot be skewed here
+ * @param disk empty if the database's disk cannot be filled here
  */
 public record Site(
     LocalCluster cluster,

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A file system of its own for the database, small enough to be filled: an image file, mounted.
- * Only root can do that. Closing unmounts it; what is in it is gone.
+ * A dedicated file system for the database, small enough to fill: a loop-mounted image file.
+ * Requires root. Closing unmounts it and discards its contents.
  */
 public final class SmallDisk implements AutoCloseable {
 
@@ -25,7 +25,10 @@ public final class SmallDisk implements AutoCloseable {
     this.image = image;
   }
 
-  /** Mounts one at a folder; empty when the system does not let us. */
+  /**
+   * Creates the file system and mounts it at the directory. Returns empty if the system does not
+   * allow it.
+   */
   public static Optional<SmallDisk> mount(Path mount, Path image, int megabytes) {
     try {
       Files.createDirectories(mount);
@@ -54,7 +57,7 @@ public final class SmallDisk implements AutoCloseable {
     }
   }
 
-  /** Writes until nothing more goes in. */
+  /** Writes until the disk is full. */
   void fill() {
     byte[] block = new byte[BLOCK];
     try (OutputStream out = Files.newOutputStream(ballast())) {
@@ -62,7 +65,7 @@ public final class SmallDisk implements AutoCloseable {
         fillBy(out, block, size);
       }
     } catch (IOException full) {
-      // The last bytes could not be flushed: it is full, which is what was wanted.
+      // The last bytes could not be flushed, so the disk is full as intended.
       return;
     }
   }
@@ -73,7 +76,7 @@ public final class SmallDisk implements AutoCloseable {
         out.write(block, 0, size);
       }
     } catch (IOException full) {
-      return; // the next smaller piece may still go in
+      return; // A smaller block may still fit.
     }
   }
 
@@ -89,7 +92,7 @@ public final class SmallDisk implements AutoCloseable {
     return mount.resolve("ballast");
   }
 
-  /** Idempotent. */
+  /** Unmounts and deletes the image. Idempotent. */
   @Override
   public synchronized void close() {
     if (closed) {
@@ -97,7 +100,8 @@ public final class SmallDisk implements AutoCloseable {
     }
     closed = true;
     try {
-      // Lazily where somebody still has a file of it open: it goes away with them.
+      // Falls back to a lazy unmount if a process still has a file open. The file system is
+      // released when the file is closed.
       if (!run("umount", mount.toString()) && !run("umount", "--lazy", mount.toString())) {
         throw new LocalFailure("the small disk cannot be unmounted: " + mount);
       }

@@ -20,14 +20,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * Carries a schedule out: each fault on a thread of its own, none on a part that another is being
- * done to, and after each the time is taken until messages flow again.
+ * Executes a fault schedule. Each fault runs on a separate thread, and no two faults affect the
+ * same node at once. After each fault, measures the time until messages flow again.
  */
 public final class Trouble {
 
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
-  /** Between two faults that are to have nothing to do with each other. */
+  /** The pause between two faults that must be independent. */
   private static final Duration REST = Duration.ofSeconds(3);
 
   private final Site site;
@@ -45,7 +45,10 @@ public final class Trouble {
     this.progress = progress;
   }
 
-  /** Each by itself, whatever its moment; none begins after so long. */
+  /**
+   * Runs the faults one at a time, ignoring their start times. No fault starts after the given
+   * duration.
+   */
   public void oneByOne(Schedule schedule, Duration atMost) {
     for (Planned planned : schedule.faults()) {
       LockSupport.parkNanos(REST.toNanos());
@@ -56,7 +59,10 @@ public final class Trouble {
     }
   }
 
-  /** Each at its moment, counted from now; returns when the last is over. */
+  /**
+   * Starts each fault at its scheduled time, measured from now. Returns when the last one has
+   * ended.
+   */
   public void together(Schedule schedule) throws InterruptedException {
     Duration began = now();
     List<Thread> threads = new ArrayList<>();
@@ -70,7 +76,7 @@ public final class Trouble {
     }
   }
 
-  /** What became of all so far. */
+  /** Returns the results of all faults so far. */
   public List<Outcome> outcomes() {
     return List.copyOf(outcomes);
   }
@@ -79,7 +85,7 @@ public final class Trouble {
     return Duration.ofNanos(System.nanoTime() - start);
   }
 
-  /** Waits until nobody else has its parts. */
+  /** Waits until no other fault affects its nodes, and then runs the fault. */
   private void alone(Planned planned) {
     List<ReentrantLock> locks =
         planned.fault().touches().stream()
@@ -139,7 +145,7 @@ public final class Trouble {
             problem));
   }
 
-  /** How long after a moment all parts that were killed answer again. */
+  /** Measures the time from the given point until all killed nodes respond again. */
   private CompletableFuture<Duration> standsAgain(Fault fault, Duration since) {
     return CompletableFuture.supplyAsync(
         () -> {
@@ -157,7 +163,7 @@ public final class Trouble {
     }
   }
 
-  /** The next fault finds all parts as they should be. */
+  /** Restarts the affected nodes, so that the next fault starts from a healthy cluster. */
   private void awaitParts(Fault fault) {
     for (Part part : site.cluster().parts()) {
       if (fault.touches().contains(part.name())) {

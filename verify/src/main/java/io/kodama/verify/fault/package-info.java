@@ -1,6 +1,6 @@
 /**
- * What is done to a cluster, when, and how long it takes until messages flow again: {@link
- * io.kodama.verify.fault.Fault}s, drawn into a {@link io.kodama.verify.fault.Schedule} by a seed.
+ * Fault injection and recovery time measurement. A seed determines the {@link
+ * io.kodama.verify.fault.Schedule} of {@link io.kodama.verify.fault.Fault}s.
  */
 @NullMarked
 package io.kodama.verify.fault;

@@ -1,6 +1,6 @@
 package io.kodama.verify.history;
 
-/** What people do to messages. */
+/** The operations that users perform on messages. */
 public enum Deed {
   SEND,
   EDIT,
@@ -9,8 +9,8 @@ public enum Deed {
   TAKE_BACK,
   PIN,
   UNPIN,
-  /** Send it, with files. */
+  /** Sends a message with files. */
   SEND_FILES,
-  /** Take back a file: of no message, or of one that is on its way. */
+  /** Deletes a file that is unattached or whose message is still being sent. */
   TAKE_BACK_FILE
 }

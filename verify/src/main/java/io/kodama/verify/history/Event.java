@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One thing that a client did or saw, or that was done to the server. Users, rooms, connections and
- * messages have numbers of the run, from 0; {@link Run} says how a message's number becomes its
- * {@code client_id}.
+ * An action or observation of a client, or a fault injected into the server. Users, rooms,
+ * connections and messages are numbered from 0 within a run. {@link Run} defines how a message
+ * number maps to its {@code client_id}.
  *
- * <p>{@code at} is in microseconds since the run began, by a clock that only goes forward. An event
- * is written down before it can have an effect: a send before its bytes leave, a receipt after they
- * came.
+ * <p>{@code at} is in microseconds since the start of the run, from a monotonic clock. An event is
+ * logged before it can have an effect: a send before its bytes are written, and a receipt after
+ * they arrive.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "event")
 @JsonSubTypes({
@@ -50,70 +50,70 @@ import java.util.Map;
 })
 public sealed interface Event {
 
-  /** The connection number of what went over HTTP. */
+  /** The connection number of requests sent over HTTP. */
   int HTTP = -1;
 
-  /** Who has just read the room's pages. */
+  /** The device name that marks a fresh read of the room's pages. */
   String FRESH = "fresh";
 
-  /** The number of a message that no client of this run made. */
+  /** The number of a message that no client of this run created. */
   long FOREIGN = -1;
 
   long at();
 
   /**
-   * The run begins.
+   * The run starts.
    *
-   * @param wall when, by the clock on the wall
-   * @param clientIds what every {@code client_id} begins with; the last twelve digits are the
-   *     message's number
+   * @param wall the wall-clock start time
+   * @param clientIds the prefix of every {@code client_id}; the last twelve digits are the message
+   *     number
    */
   record Run(long at, String wall, long seed, String clientIds) implements Event {}
 
   record User(long at, int user, String id) implements Event {}
 
   /**
-   * @param members those it begins with
+   * @param members the initial members
    */
   record Room(long at, int room, String id, List<Integer> members) implements Event {}
 
   /**
    * A connection is opened.
    *
-   * @param via what it goes to
+   * @param via the endpoint that it connects to
    */
   record Connect(long at, int conn, int user, String device, String via) implements Event {}
 
   /**
-   * @param rooms the newest {@code seq} of each room, by room
+   * @param rooms the newest {@code seq} of each room, by room number
    */
   record Welcome(long at, int conn, String server, Map<Integer, Long> rooms) implements Event {}
 
   record Closed(long at, int conn, int code, String why) implements Event {}
 
   /**
-   * @param sum a checksum of type and content
+   * @param sum a checksum of the type and content
    */
   record Send(long at, int conn, int user, int room, long n, int sum) implements Event {}
 
-  /** The message can no longer be lost: {@code ack}, or 202. */
+  /** The message is durable: the server sent {@code ack} or 202. */
   record Ack(long at, int conn, long n) implements Event {}
 
   /**
-   * A send was refused.
+   * A send was rejected.
    *
-   * @param code the word of the error, or {@code lost} when a call over HTTP had no answer
+   * @param code the error code, or {@code lost} if an HTTP request received no response
    */
   record Refused(long at, int conn, long n, String code) implements Event {}
 
-  /** A message came live. */
+  /** A message was delivered live. */
   record Received(long at, int conn, int room, Row row) implements Event {}
 
-  /** A connection asks for a page. */
+  /** A connection requests a page. */
   record Asked(long at, int conn, int user, int room, long after) implements Event {}
 
   /**
-   * @param asked when
+   * @param asked when the page was requested
    */
   record Page(
       long at, int conn, int user, int room, long asked, long after, List<Row> rows, boolean more)
@@ -123,128 +123,129 @@ public sealed interface Event {
       implements Event {}
 
   /**
-   * Somebody typed, or read up to a {@code seq}.
+   * A user is typing or has read up to a {@code seq}.
    *
    * @param kind {@code typing} or {@code read}
    * @param seq 0 for typing
    */
   record Signal(long at, int conn, int room, String kind, long seq) implements Event {}
 
-  /** The server told a connection of a change of a room. */
+  /** The server notified a connection of a room change. */
   record Told(long at, int conn, int room, String change) implements Event {}
 
   /**
-   * The server is asked to change a membership.
+   * A membership change is requested.
    *
-   * @param number of the call
+   * @param number the number of the request
    */
   record Change(long at, int number, boolean add, int room, int user) implements Event {}
 
   /**
-   * That call was answered.
+   * The membership request has completed.
    *
-   * @param done whether the server said that it is done; otherwise nobody knows
+   * @param done whether the server confirmed the change; otherwise the outcome is unknown
    */
   record Changed(long at, int number, boolean done, String answer) implements Event {}
 
   /**
-   * Somebody wants a message to be, or to be another.
+   * A user requests an operation on a message.
    *
-   * @param number of the wish; repeated until there is an answer
-   * @param n the message's number; {@link #FOREIGN} for a file
-   * @param deed what is to be done to it
-   * @param what its wording as a number, the reaction, or numbers of files with a blank between
+   * @param number the number of the operation, which is retried until it gets a response
+   * @param n the message number, or {@link #FOREIGN} for a file
+   * @param deed the type of the operation
+   * @param what the number of the text, the reaction, or space-separated file numbers
    */
   record Wish(long at, int number, int user, long n, Deed deed, String what) implements Event {}
 
   /**
-   * A wish was answered.
+   * An operation received a response.
    *
-   * @param done whether it is so now
-   * @param tries how often it was said: past 1 an earlier one may have come late
+   * @param done whether it succeeded
+   * @param tries the number of attempts; if more than 1, an earlier attempt may be applied late
    */
   record Granted(long at, int number, boolean done, int tries, String answer) implements Event {}
 
   /**
-   * A message as somebody has it in the end.
+   * The final state of a message as a user has it.
    *
-   * @param by the device that put it together from what it heard, or {@link #FRESH}
+   * @param by the device that assembled it from the frames it received, or {@link #FRESH}
    */
   record Copied(long at, int user, String by, State state) implements Event {}
 
   /**
-   * Wordings that stand in the store in the end, by number.
+   * The numbers of the texts found in the store at the end of the run.
    *
    * @param where the table
    */
   record Found(long at, String where, List<Long> wordings) implements Event {}
 
   /**
-   * Somebody begins to send a file.
+   * A user starts an upload.
    *
-   * @param file its number: what is sent once more, as nobody answered, is another file
-   * @param sha256 of its bytes, in hex
+   * @param file the file number; a retry after a missing response is a new file
+   * @param sha256 the hash of the content, in hex
    */
   record Upload(long at, int user, int file, long size, String sha256) implements Event {}
 
   /**
-   * What became of that.
+   * The result of an upload.
    *
-   * @param kept whether the server said that it has the file; otherwise nobody knows
+   * @param kept whether the server confirmed it; otherwise the outcome is unknown
    */
   record Uploaded(long at, int file, boolean kept, String answer) implements Event {}
 
   /**
-   * Somebody asked for the bytes of a file.
+   * A user requested a download.
    *
-   * @param room the file's
-   * @param asked when
-   * @param shown whether a page had shown them a message with this file before
-   * @param status of the answer, such as 200; 0 when none came to its end
-   * @param sha256 of what came; empty when nothing did
+   * @param room the room of the file
+   * @param asked when it was requested
+   * @param shown whether the user had seen a message with this file in a page
+   * @param status the HTTP status, or 0 if no complete response arrived
+   * @param sha256 the hash of the received content, or empty if there was none
    */
   record Opened(
       long at, int user, int room, int file, long asked, boolean shown, int status, String sha256)
       implements Event {}
 
   /**
-   * A message that was sent with files, as somebody reads it in the end.
+   * A message that was sent with files, as a user reads it at the end of the run.
    *
-   * @param files their numbers; {@link #FOREIGN} for one that nobody sent
+   * @param files the file numbers, with {@link #FOREIGN} for a file that no user uploaded
    */
   record Stands(long at, int user, long n, boolean deleted, List<Integer> files) implements Event {}
 
   /**
-   * Bytes that the server still has in the end, wherever it keeps them.
+   * The blobs that the server still stores anywhere at the end of the run.
    *
-   * @param files the numbers of those that they belong to; {@link #FOREIGN} for none that it knows
+   * @param files the numbers of their files, with {@link #FOREIGN} for a blob of no known file
    */
   record Lying(long at, List<Integer> files) implements Event {}
 
-  /** A connection asks for the live events of these rooms, and of no others. */
+  /** A connection watches the live events of exactly these rooms. */
   record Watch(long at, int conn, List<Integer> rooms) implements Event {}
 
   /**
    * A connection publishes a live event.
    *
-   * @param n its number; those of one connection ascend
-   * @param keep {@code last}, {@code here}, or empty for what passes by
+   * @param n the event number, ascending per connection
+   * @param keep {@code last}, {@code here}, or empty for a transient event
    */
   record Publish(long at, int conn, int room, long n, String name, String keep) implements Event {}
 
   /**
-   * A connection heard a live event.
+   * A connection received a live event.
    *
-   * @param n its number; {@link #FOREIGN} for the server's own, and for a value that is taken away
-   * @param owner the connection until whose end the room keeps it; {@link #HTTP} for none
-   * @param missed how many were left out before it
+   * @param n the event number, or {@link #FOREIGN} for a server-generated event or a cleared value
+   * @param owner the connection for whose lifetime the room retains the value, or {@link #HTTP} for
+   *     none
+   * @param missed the number of events dropped before it
    */
   record Heard(long at, int conn, int room, long n, String name, int owner, long missed)
       implements Event {}
 
-  /** Something is done to the server, or is over. */
+  /** A fault starts or ends. */
   record Fault(long at, String fault, String target, boolean begins) implements Event {}
 
-  /** Nothing is sent any more, and everybody had time to come to rest. */
+  /** Sending has stopped and all clients have had time to catch up. */
   record End(long at) implements Event {}
 }

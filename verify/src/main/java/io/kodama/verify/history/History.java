@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the server holds at the end: of each room the rows, as its pages gave them. Immutable once
- * it is asked.
+ * The server's final history: the rows of each room, as its pages returned them. Immutable once
+ * created.
  */
 public final class History {
 
@@ -40,7 +40,7 @@ public final class History {
     return new History(new TreeMap<>(rooms));
   }
 
-  /** The history from its pages, one after the other. */
+  /** Reads the history from a file of consecutive pages. */
   public static History read(Path file) {
     Map<Integer, List<Row>> rooms = new TreeMap<>();
     Lines.read(
@@ -61,13 +61,15 @@ public final class History {
     return rooms.values().stream().mapToLong(List::size).sum();
   }
 
-  /** The newest {@code seq} of a room; 0 when it has none. */
+  /** Returns the newest {@code seq} of a room, or 0 if it has no messages. */
   public long lastSeq(int room) {
     List<Row> rows = rooms.getOrDefault(room, List.of());
     return rows.isEmpty() ? 0 : rows.getLast().seq();
   }
 
-  /** What stands at a place, provided that the room's places have no gaps before it. */
+  /**
+   * Returns the row at a sequence number, or null if there is none or the room has a gap before it.
+   */
   public @Nullable Row at(int room, long seq) {
     List<Row> rows = rooms.getOrDefault(room, List.of());
     return seq >= 1 && seq <= rows.size() && rows.get((int) seq - 1).seq() == seq
@@ -75,12 +77,12 @@ public final class History {
         : null;
   }
 
-  /** The first place of a message; null when it has none. */
+  /** Returns the first row of a message, or null if it is not in the history. */
   public @Nullable Row of(long message) {
     return message >= 0 && message < byMessage.length ? byMessage[(int) message] : null;
   }
 
-  /** The room in which {@link #of} found it; -1 for none. */
+  /** Returns the room in which {@link #of} found the message, or -1. */
   public int roomOf(long message) {
     return message >= 0 && message < byMessage.length ? roomByMessage[(int) message] : -1;
   }

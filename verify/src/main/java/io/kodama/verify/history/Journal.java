@@ -10,8 +10,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
 
 /**
- * The log of one process, only ever appended to. What is written by one thread before it does
- * something stands before everything that follows from it. Any thread.
+ * The append-only event log of one process. An event that a thread writes before an action precedes
+ * every event that the action causes. Thread-safe.
  */
 public final class Journal implements AutoCloseable {
 
@@ -35,14 +35,14 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  /** Microseconds since the run began. */
+  /** Returns the microseconds since the start of the run. */
   public long now() {
     return (System.nanoTime() - start) / 1000;
   }
 
   /**
-   * Writes what the time makes of it; times never go back from line to line. After the end of the
-   * log nothing is written.
+   * Creates an event with the current time and appends it. Timestamps never decrease from line to
+   * line. Nothing is written after the log is closed.
    */
   public <E extends Event> E write(LongFunction<E> event) {
     lock.lock();
@@ -70,7 +70,7 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  /** What comes after the end is not part of the log. */
+  /** Closes the log. Later events are discarded. */
   @Override
   public void close() {
     lock.lock();

@@ -13,7 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.ObjLongConsumer;
 
-/** Between events and lines of JSON. Any thread. */
+/** Converts between events and JSON lines. Thread-safe. */
 public final class Lines {
 
   private static final ObjectMapper JSON =
@@ -31,7 +31,7 @@ public final class Lines {
     }
   }
 
-  /** The line as it stands in a log. */
+  /** Returns the event as it appears in a log. */
   public static String text(Event event) {
     return new String(encode(event), java.nio.charset.StandardCharsets.UTF_8);
   }
@@ -41,8 +41,8 @@ public final class Lines {
   }
 
   /**
-   * Hands over every event of a file with the number of its line, from 1. A last line that was cut
-   * off, as by a kill, is left out.
+   * Passes every event in a file to the sink with its line number, starting at 1. Skips a truncated
+   * last line, as a kill can leave.
    */
   public static void read(Path file, ObjLongConsumer<Event> sink) {
     try (BufferedReader lines = Files.newBufferedReader(file)) {

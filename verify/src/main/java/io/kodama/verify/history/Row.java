@@ -1,11 +1,11 @@
 package io.kodama.verify.history;
 
 /**
- * A message at its place, as somebody saw it.
+ * A message at its sequence number, as a client saw it.
  *
- * @param user who wrote it; -1 for nobody of this run
- * @param n its number; {@link Event#FOREIGN} for one that is not of this run
+ * @param user the author, or -1 if the author is not a user of this run
+ * @param n the message number, or {@link Event#FOREIGN} if it is not from this run
  * @param id the server's {@code message_id}
- * @param sum a checksum of type and content
+ * @param sum a checksum of the type and content
  */
 public record Row(long seq, int user, long n, long id, int sum) {}

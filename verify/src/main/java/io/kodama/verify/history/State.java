@@ -3,12 +3,12 @@ package io.kodama.verify.history;
 import java.util.List;
 
 /**
- * A message as it stands for somebody.
+ * The state of a message as one reader sees it.
  *
- * @param n its number
- * @param wording the number of its text; {@link #NONE} when it was deleted
+ * @param n the message number
+ * @param wording the number of its text, or {@link #NONE} if it was deleted
  * @param own the reader's own reactions
- * @param text all of it, for comparison
+ * @param text the complete serialized message, for comparison
  */
 public record State(long seq, long n, long rev, long wording, List<String> own, String text) {
 

@@ -1,7 +1,6 @@
 /**
- * What clients saw: {@link io.kodama.verify.history.Event}s, one a line of JSON in a log that is
- * only appended to, and the history that the server holds at the end. Everything that is judged is
- * judged from these two.
+ * The recorded observations: {@link io.kodama.verify.history.Event}s in an append-only log with one
+ * JSON line each, and the server's final history. All checks are based on these two inputs.
  */
 @NullMarked
 package io.kodama.verify.history;

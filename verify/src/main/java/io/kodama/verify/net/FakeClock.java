@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Wall clocks that can be set wrong while their server runs, one for each of some servers, by the
- * agent of {@link io.kodama.verify.clock}. Any thread.
+ * Skews the wall clocks of selected running servers, using the agent in {@link
+ * io.kodama.verify.clock}. Thread-safe.
  */
 public final class FakeClock {
 
@@ -29,7 +29,10 @@ public final class FakeClock {
     this.servers = Set.copyOf(servers);
   }
 
-  /** Clocks for these servers, true until they are set; empty when the agent was not built. */
+  /**
+   * Returns clocks for these servers, initially without an offset, or empty if the agent was not
+   * built.
+   */
   public static Optional<FakeClock> of(Path folder, Set<String> servers) {
     try {
       Path here =
@@ -43,7 +46,9 @@ public final class FakeClock {
     }
   }
 
-  /** Sets a server's clock that far off; zero sets it right. It takes effect within a second. */
+  /**
+   * Sets the offset of a server's clock. Zero restores the real time. Takes effect within a second.
+   */
   public void set(String server, Duration off) {
     Path file = file(server);
     Path next = file.resolveSibling(file.getFileName() + ".next");

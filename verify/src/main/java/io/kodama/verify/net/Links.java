@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The networks inside a cluster: one between each server and each service. Any thread once the
- * cluster is made.
+ * The proxies inside a cluster, one between each server and each service. Thread-safe once the
+ * cluster is created.
  */
 public final class Links implements Wiring, AutoCloseable {
 
-  /** A service that servers reach over a network. */
+  /** A service that servers reach over the network. */
   public enum Service {
     REDIS,
     POSTGRES,
     RABBIT,
-    /** Only where it keeps messages. */
+    /** Present only if the cluster stores messages in Cassandra. */
     CASSANDRA
   }
 
@@ -27,7 +27,7 @@ public final class Links implements Wiring, AutoCloseable {
   private final Optional<FakeClock> clock;
 
   /**
-   * @param clock what servers read the time from, where that is possible
+   * @param clock controls the servers' clocks, if that is possible
    */
   public Links(Optional<FakeClock> clock) {
     this.clock = clock;

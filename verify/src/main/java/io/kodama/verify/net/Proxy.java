@@ -17,20 +17,23 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 
 /**
- * One TCP network between two parts, on the loopback address, that passes everything on until it is
- * told otherwise. Any thread; two virtual threads a connection.
+ * A loopback TCP proxy between two nodes that forwards all data until a fault is injected.
+ * Thread-safe. Uses two virtual threads per connection.
  */
 public final class Proxy implements AutoCloseable {
 
   private static final int BUFFER = 64 * 1024;
   private static final int CONNECT_MILLIS = 2_000;
 
-  /** What the network does. */
+  /** The state of the simulated network. */
   private enum State {
     OPEN,
-    /** Nothing passes, and nobody is told: what is sent waits, new connections hang. */
+    /**
+     * No data passes and neither side sees an error. Sent data is held back, and new connections
+     * hang.
+     */
     SILENT,
-    /** No connection stands, new ones are refused at once. */
+    /** All connections are closed, and new ones are refused immediately. */
     CUT
   }
 
@@ -43,7 +46,7 @@ public final class Proxy implements AutoCloseable {
   private State state = State.OPEN;
   private volatile long delayNanos;
 
-  /** The two sockets of one connection. */
+  /** The two sockets of one proxied connection. */
   private record Pair(Socket client, Socket server) {
 
     void close() {
@@ -53,16 +56,16 @@ public final class Proxy implements AutoCloseable {
 
     private static void quietly(Socket socket) {
       try {
-        socket.setSoLinger(true, 0); // ends with a reset, as a network that is gone does
+        socket.setSoLinger(true, 0); // Closes with a TCP reset, like a failed network.
         socket.close();
       } catch (IOException e) {
-        // It is closed already, which is what was wanted.
+        // The socket is already closed.
         return;
       }
     }
   }
 
-  /** Opens a network to a loopback port. */
+  /** Opens a proxy to a loopback port. */
   public Proxy(int target) {
     this(target, LockSupport::parkNanos);
   }
@@ -80,7 +83,7 @@ public final class Proxy implements AutoCloseable {
     Thread.ofVirtual().name("proxy-" + port()).start(this::accept);
   }
 
-  /** Where the near end listens. */
+  /** Returns the port that clients connect to. */
   public int port() {
     return listener.getLocalPort();
   }
@@ -94,23 +97,25 @@ public final class Proxy implements AutoCloseable {
     set(State.SILENT);
   }
 
-  /** Each piece waits so long on its way. */
+  /** Delays each chunk of data by the given time. */
   public void delay(Duration time) {
     delayNanos = time.toNanos();
   }
 
-  /** All is well again. */
+  /** Removes all injected faults. */
   public void heal() {
     delayNanos = 0;
     set(State.OPEN);
   }
 
-  /** Ends every connection with a reset; new ones may come at once. */
+  /** Resets every connection. New connections are accepted immediately. */
   public void reset() {
     pairs.forEach(Pair::close);
   }
 
-  /** On every connection the near end says that it will send no more; the other way stays open. */
+  /**
+   * Closes the client-to-server direction of every connection, and leaves the other direction open.
+   */
   public void halfClose() {
     for (Pair pair : pairs) {
       try {
@@ -141,7 +146,7 @@ public final class Proxy implements AutoCloseable {
     }
   }
 
-  /** Waits while the network is silent; whether it passes anything then. */
+  /** Waits while the network is silent, and then returns whether it is open. */
   private boolean passes() throws InterruptedException {
     lock.lock();
     try {
@@ -160,7 +165,7 @@ public final class Proxy implements AutoCloseable {
         Socket client = listener.accept();
         Thread.ofVirtual().name("proxy-" + port()).start(() -> connect(client));
       } catch (IOException e) {
-        return; // closed
+        return; // The proxy was closed.
       }
     }
   }

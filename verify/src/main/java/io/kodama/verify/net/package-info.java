@@ -1,4 +1,4 @@
-/** Networks that can be cut, silenced and slowed down: TCP proxies between parts. */
+/** TCP proxies between nodes that can cut, blackhole or delay traffic. */
 @NullMarked
 package io.kodama.verify.net;
 

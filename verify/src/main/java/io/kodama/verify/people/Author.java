@@ -9,8 +9,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Somebody who writes, and changes what is written: one wish after the other, each repeated until
- * it has an answer. A virtual thread of its own.
+ * A simulated user who sends and changes messages, one operation at a time, retrying each until it
+ * gets a response. Runs on a dedicated virtual thread.
  */
 final class Author {
 
@@ -27,7 +27,7 @@ final class Author {
   private volatile boolean ending;
 
   /**
-   * @param view what the author sees of the room
+   * @param view the author's local copy of the room
    */
   Author(
       World world,
@@ -50,7 +50,7 @@ final class Author {
     thread.start();
   }
 
-  /** Wishes nothing new; false when the last one was not answered in time. */
+  /** Stops starting new operations. Returns false if the last one received no response in time. */
   boolean end(long millis) throws InterruptedException {
     ending = true;
     return thread.join(java.time.Duration.ofMillis(millis));
@@ -99,7 +99,8 @@ final class Author {
   }
 
   /**
-   * With the {@code rev} that the author knows: an edit that comes late, after others, is refused.
+   * Edits with the {@code rev} that the author knows, so that a delayed edit is rejected if others
+   * were applied first.
    */
   private void edit(ObjectNode message) {
     long wording = wordings.next();
@@ -116,7 +117,7 @@ final class Author {
             return answer;
           }
           if (wordings.in(present.path("content").asText()) == wording) {
-            return new Answer(200, present); // an earlier try had done it
+            return new Answer(200, present); // An earlier attempt succeeded.
           }
           rev[0] = present.path("rev").asLong();
           return new Answer(503, answer.body());

@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * One device on each way to the server, all in one room, who keep saying something: by them one
- * knows when messages flow again for everybody. Any thread.
+ * One device per route to the server, all in one room and sending continuously. They detect when
+ * messages flow for all users again. Thread-safe.
  */
 public final class Canaries {
 
@@ -28,7 +28,9 @@ public final class Canaries {
   private volatile boolean silent;
   private final List<Flow> flows = new CopyOnWriteArrayList<>();
 
-  /** What must arrive after a moment: something new from each, at each. */
+  /**
+   * Tracks whether every canary has received a new message from every canary since a point in time.
+   */
   private final class Flow {
     final long since = world.journal().now();
     final boolean[][] arrived = new boolean[people.size()][people.size()];
@@ -50,7 +52,7 @@ public final class Canaries {
   }
 
   /**
-   * @param people one for each entry
+   * @param people one user per entry
    */
   public Canaries(World world, int room, List<Person> people, List<Entry> entries, Web web) {
     this.world = world;
@@ -84,7 +86,7 @@ public final class Canaries {
         });
   }
 
-  /** They say nothing new any more. */
+  /** Stops sending new messages. */
   public void end() {
     silent = true;
   }
@@ -106,10 +108,10 @@ public final class Canaries {
   }
 
   /**
-   * Waits until something that was said from now on, by each of them, has reached each of them, and
-   * the API answers again.
+   * Waits until a message sent from now on by each canary has reached every canary, and the API
+   * responds again.
    *
-   * @return how long that took; empty when it took longer than {@code atMost}
+   * @return the time that this took, or empty if it exceeded {@code atMost}
    */
   public Optional<Recovery> awaitFlow(Duration atMost) {
     long start = System.nanoTime();

@@ -15,20 +15,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** The calls that change messages, with every answer as it came. Any thread; blocks. */
+/**
+ * The HTTP requests that change messages. Returns every response unchanged. Thread-safe and
+ * blocking.
+ */
 final class ChangeCalls implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** An answer, whatever it says. */
+  /** An HTTP response with any status. */
   record Answer(int status, JsonNode body) {
 
     boolean good() {
       return status / 100 == 2;
     }
 
-    /** Another try may be answered otherwise. */
+    /** Returns whether a retry may get a different response. */
     boolean passing() {
       return status >= 500 || status == 429 || status == 408;
     }
@@ -55,7 +58,7 @@ final class ChangeCalls implements AutoCloseable {
   }
 
   /**
-   * @param fileIds one at least
+   * @param fileIds at least one file ID
    */
   Answer send(Person person, String room, String clientId, List<String> fileIds)
       throws IOException {
@@ -63,8 +66,7 @@ final class ChangeCalls implements AutoCloseable {
   }
 
   /**
-   * @param rev that of the message as its author knows it, so that a call that comes late does
-   *     nothing
+   * @param rev the revision that the author knows, so that a delayed request has no effect
    */
   Answer edit(Person person, String room, long seq, String content, long rev) throws IOException {
     return call(person, "PATCH", room, "/" + seq, Map.of("content", content, "rev", rev));
@@ -84,12 +86,12 @@ final class ChangeCalls implements AutoCloseable {
     return call(person, on ? "PUT" : "DELETE", room, "/" + seq + "/pin", Map.of());
   }
 
-  /** A page of the room in its present state, ascending. */
+  /** Returns a page of the room's current state, in ascending order. */
   Answer page(Person person, String room, long afterSeq) throws IOException {
     return call(person, "GET", room, "?limit=200&after_seq=" + afterSeq, Map.of());
   }
 
-  /** The newest messages of the room. */
+  /** Returns the newest messages of the room. */
   Answer newest(Person person, String room) throws IOException {
     return call(person, "GET", room, "?limit=30", Map.of());
   }
@@ -117,7 +119,9 @@ final class ChangeCalls implements AutoCloseable {
     }
   }
 
-  /** What a proxy answers in place of the server need not be JSON. */
+  /**
+   * Parses a body as JSON, or returns an empty object. A proxy's error response may not be JSON.
+   */
   static JsonNode read(byte[] body) {
     try {
       return JSON.readTree(body);

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A room as one device puts it together: pages, live messages and changes go in, in whatever order
- * they come, and the state of each message is the one with the highest {@code rev}. It stands at
- * ({@code seq}, {@code rev}), up to which nothing is missing. Any thread.
+ * One device's replica of a room. Pages, live messages and changes may arrive in any order; for
+ * each message the state with the highest {@code rev} wins. The replica is complete up to ({@code
+ * seq}, {@code rev}). Thread-safe.
  */
 final class Copy {
 
@@ -36,13 +36,13 @@ final class Copy {
     return room;
   }
 
-  /** The server said how far the room is. */
+  /** Records the room's latest position as reported by the server. */
   synchronized void heardOf(long lastSeq, long lastRev) {
     newestSeq = Math.max(newestSeq, lastSeq);
     newestRev = Math.max(newestRev, lastRev);
   }
 
-  /** What to ask for next; null when nothing is known to be missing. */
+  /** Returns the next sync request, or null if nothing is known to be missing. */
   synchronized @Nullable ObjectNode question() {
     ObjectNode question = JSON.createObjectNode().put("room_id", room).put("limit", PAGE);
     if (rev == UNKNOWN || seq < newestSeq) {
@@ -51,7 +51,7 @@ final class Copy {
     return rev < newestRev ? question.put("type", "sync_changes").put("after_rev", rev) : null;
   }
 
-  /** A live message. */
+  /** Applies a live message if it is the next one in sequence. */
   synchronized void live(ObjectNode message) {
     long at = message.path("seq").asLong();
     newestSeq = Math.max(newestSeq, at);
@@ -61,7 +61,7 @@ final class Copy {
     }
   }
 
-  /** Pages put together stand at the lowest of their {@code rev}. */
+  /** Applies a history page. Merged pages are current up to the lowest {@code rev} among them. */
   synchronized void page(JsonNode page) {
     for (JsonNode message : page.path("messages")) {
       put((ObjectNode) message);
@@ -92,7 +92,10 @@ final class Copy {
     }
   }
 
-  /** Whether a reaction is one's own is said only to whom it changes for. */
+  /**
+   * Carries the {@code mine} flag over from the previous state. The server sends it only to the
+   * user for whom it changed.
+   */
   private static void knowOwn(ObjectNode reaction, @Nullable ObjectNode held) {
     if (!reaction.has("mine")) {
       boolean before = false;
@@ -121,7 +124,7 @@ final class Copy {
     return rev;
   }
 
-  /** The newest messages, the newest first. */
+  /** Returns the latest messages, newest first. */
   synchronized List<ObjectNode> newest(int most) {
     return messages.headMap(seq, true).descendingMap().values().stream()
         .limit(most)
@@ -146,7 +149,7 @@ final class Copy {
         text(message));
   }
 
-  /** The reactions of who reads. */
+  /** Returns the reading user's own reactions. */
   static List<String> own(JsonNode message) {
     List<String> own = new ArrayList<>();
     for (JsonNode reaction : message.path("reactions")) {
@@ -157,7 +160,7 @@ final class Copy {
     return own;
   }
 
-  /** The same text for the same state: a field that is absent and one that says nothing are one. */
+  /** Returns a canonical form of the message, in which absent and null fields are equivalent. */
   private static String text(ObjectNode message) {
     Map<String, String> fields = new TreeMap<>();
     message

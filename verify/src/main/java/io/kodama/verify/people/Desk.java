@@ -20,12 +20,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * A room whose messages change all the time: each of its people writes, edits, deletes, reacts and
- * pins, and has two devices that keep copies of it.
+ * A workload that changes the messages of one room continuously. Each user sends, edits, deletes,
+ * reacts and pins, and has two devices that keep replicas of the room.
  */
 public final class Desk implements AutoCloseable {
 
-  /** Its people and room are no others': their numbers and rooms are beyond those. */
+  /** User numbers start here so that they do not collide with those of other workloads. */
   private static final int FIRST = 1_000_000;
 
   private static final int AUTHORS = 4;
@@ -79,14 +79,14 @@ public final class Desk implements AutoCloseable {
     authors.forEach(Author::start);
   }
 
-  /** What finds the texts of this room, wherever they are left. */
+  /** Returns the marked texts of this room, for finding leftovers in the store. */
   public Wordings wordings() {
     return wordings;
   }
 
   /**
-   * Changes nothing more, waits until every copy is as far as the room, and writes down what each
-   * holds beside what a fresh reading of the room gives; false when that took too long.
+   * Stops making changes, waits until every replica has caught up, and records each replica
+   * together with a fresh read of the room. Returns false on timeout.
    */
   public boolean end(Duration atMost) throws InterruptedException {
     onlookers.forEach(Onlooker::stay);

@@ -15,15 +15,15 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One device of a person: connected as long as it can be. A virtual thread of its own connects and
- * reads. Any thread may call.
+ * A simulated client device that reconnects whenever its connection is lost. A dedicated virtual
+ * thread connects and reads. Thread-safe.
  */
 public final class Device {
 
   private static final int MOST_WAITING = 100;
   private static final int MOST_BACKOFF_MILLIS = 2_000;
 
-  /** An answer that takes longer is not waited for on this connection. */
+  /** The connection is closed if a response takes longer than this. */
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final World world;
@@ -41,14 +41,14 @@ public final class Device {
   private volatile boolean leaving;
 
   /**
-   * @param entries ways to the server, its own first
+   * @param entries the server endpoints, preferred one first
    */
   public Device(World world, Person person, String name, List<Entry> entries) {
     this(world, person, name, entries, (room, row) -> {});
   }
 
   /**
-   * @param ear is told of every message that the device gets, on its thread
+   * @param ear called on the device's thread for every message it receives
    */
   Device(
       World world, Person person, String name, List<Entry> entries, BiConsumer<Integer, Row> ear) {
@@ -70,7 +70,7 @@ public final class Device {
     return person;
   }
 
-  /** The way it prefers. */
+  /** Returns the preferred endpoint. */
   public Entry home() {
     return entries.getFirst();
   }
@@ -87,12 +87,12 @@ public final class Device {
     return unacked.size();
   }
 
-  /** Whether it has a room up to there. */
+  /** Returns whether the device has all messages of the room up to {@code seq}. */
   public boolean has(int room, long seq) {
     return reading.position(room) >= seq;
   }
 
-  // --- living
+  // --- connection lifecycle
 
   private void live() {
     while (!leaving) {
@@ -121,7 +121,7 @@ public final class Device {
     session = opened;
   }
 
-  /** Forgets the connection; whether it was welcomed. */
+  /** Clears the connection state and returns whether the connection had been welcomed. */
   private boolean lost() {
     boolean was;
     synchronized (this) {
@@ -142,10 +142,10 @@ public final class Device {
     return 1 + ThreadLocalRandom.current().nextLong(most);
   }
 
-  /** Comes back by the way it prefers, if it is on another. */
+  /** Reconnects through the preferred endpoint if another one is in use. */
   public synchronized void goHome() {
     if (online && entry != 0 && session != null) {
-      entry = entries.size() - 1; // what follows it is the first
+      entry = entries.size() - 1; // the next reconnect wraps around to the first
       session.cut("goes home");
     }
   }
@@ -161,26 +161,26 @@ public final class Device {
     }
   }
 
-  /** Gives up a connection that owes an answer for too long. */
+  /** Closes the connection if a response is overdue. */
   void checkPatience() {
     if (online() && (unacked.overdue(PATIENCE_NANOS) || reading.overdue(PATIENCE_NANOS))) {
       cut("an answer takes too long");
     }
   }
 
-  // --- speaking
+  // --- sending
 
-  /** Says something new in a room; false when it cannot now. */
+  /** Sends a new message to a room. Returns false if the device cannot send now. */
   public boolean say(int room) {
     return enqueue(open -> unacked.say(open, room));
   }
 
-  /** Asks for a room, as who does not know that they were removed. */
+  /** Requests a page of a room, like a client that has not noticed its removal. */
   void ask(int room) {
     enqueue(open -> reading.ask(open, room));
   }
 
-  /** Says up to where it has read a room, and that it types. */
+  /** Sends a typing indicator and a read marker for a room. */
   void signal(int room) {
     long position = reading.position(room);
     enqueue(
@@ -192,32 +192,32 @@ public final class Device {
         });
   }
 
-  /** Publishes live events in a room, one after the other. */
+  /** Publishes a series of live events in a room. */
   void publish(int room, String name, String keep, int count) {
     enqueue(open -> watching.publish(open, room, name, keep, count));
   }
 
-  /** Asks for the events of a room too, as who does not know that they were removed. */
+  /** Also subscribes to this room's live events, like a client that has not noticed its removal. */
   void watch(int room) {
     enqueue(open -> watching.ask(open, room));
   }
 
-  /** From now on it stands still for a while when much comes at once. */
+  /** Makes the device a slow consumer that stalls during bursts. */
   void readSlowly() {
     watching.readSlowly();
   }
 
-  /** Loses its connection, and comes back. */
+  /** Drops the connection, which triggers a reconnect. */
   void comeAgain() {
     cut("comes again");
   }
 
-  /** The number of its connection; less than that of any while it has none. */
+  /** Returns the connection number, or -1 while offline. */
   synchronized int connection() {
     return online && session != null ? session.number : -1;
   }
 
-  /** What its rooms keep, as it knows that. */
+  /** Returns the retained values of each room as known to this device. */
   Map<Integer, Map<String, Long>> kept() {
     return watching.kept();
   }
@@ -230,7 +230,7 @@ public final class Device {
     return true;
   }
 
-  // --- hearing; all on the device's thread
+  // --- receiving; always on the device's thread
 
   private void handle(Session open, ServerFrame frame) {
     switch (frame) {

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/** Removes people from rooms and adds them again, and writes that down. Any thread; blocks. */
+/** Removes users from rooms, adds them back, and records both. Thread-safe; blocking. */
 final class Door {
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -23,7 +23,7 @@ final class Door {
     this.api = api;
   }
 
-  /** Returns when it is so. */
+  /** Retries until the change is confirmed. */
   void change(int room, Person owner, Person guest, boolean add) {
     while (!changed(room, owner, guest, add)) {
       LockSupport.parkNanos(RETRY_NANOS);
@@ -46,7 +46,7 @@ final class Door {
       done = true;
     } catch (ProblemException e) {
       answer = e.status() + " " + e.code();
-      // An earlier call without an answer may have done it.
+      // An earlier attempt whose response was lost may have succeeded.
       done = !add && e.status() == 404;
     } catch (UncheckedIOException e) {
       answer = "lost";

@@ -3,8 +3,8 @@ package io.kodama.verify.people;
 import java.net.URI;
 
 /**
- * A way to the server: a gateway, Nginx, or a network before it.
+ * An endpoint for reaching the server: a gateway, Nginx, or a simulated network in front of it.
  *
- * @param only whether who has it has no other, as a phone has one network
+ * @param only whether a device that uses it has no fallback, like a phone with a single network
  */
 public record Entry(String name, URI uri, boolean only) {}

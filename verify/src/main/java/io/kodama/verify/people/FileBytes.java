@@ -10,15 +10,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The files of one run by number: name, length and every byte follow from it and the seed. Most are
- * small, some have a few megabytes. Any thread.
+ * Generates the files of a run. A file's name, length and content are derived from its number and
+ * the seed. Most files are small; some are a few megabytes. Thread-safe.
  */
 final class FileBytes {
 
   private static final int SMALL = 60_000;
   private static final int LARGE = 4_000_000;
 
-  /** One in so many is large. */
+  /** One in this many files is large. */
   private static final int LARGE_ONES = 10;
 
   private static final Pattern NAME = Pattern.compile("file-(\\d{1,9})\\.bin");
@@ -35,7 +35,7 @@ final class FileBytes {
         random.nextInt(LARGE_ONES) == 0 ? random.nextInt(SMALL, LARGE) : random.nextInt(1, SMALL);
     byte[] bytes = new byte[size];
     random.nextBytes(bytes);
-    // What begins like a picture would be taken for one.
+    // A fixed prefix keeps random bytes from being detected as an image.
     byte[] beginning = ("file " + number + "\n\0").getBytes(StandardCharsets.US_ASCII);
     System.arraycopy(beginning, 0, bytes, 0, Math.min(size, beginning.length));
     return bytes;
@@ -45,7 +45,9 @@ final class FileBytes {
     return "file-" + number + ".bin";
   }
 
-  /** The number in a name; {@link Event#FOREIGN} in one that is not of a run. */
+  /**
+   * Returns the number in a file name, or {@link Event#FOREIGN} if the name was not generated here.
+   */
   static int number(String name) {
     Matcher matcher = NAME.matcher(name);
     return matcher.matches() ? Integer.parseInt(matcher.group(1)) : (int) Event.FOREIGN;

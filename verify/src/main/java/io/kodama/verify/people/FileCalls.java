@@ -20,7 +20,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Sends files and opens them, and writes down both. Any thread; blocks, but never for ever. */
+/** Uploads and downloads files, and records both. Thread-safe; blocks with a timeout. */
 final class FileCalls implements AutoCloseable {
 
   private static final Duration PATIENCE = Duration.ofSeconds(40);
@@ -43,7 +43,7 @@ final class FileCalls implements AutoCloseable {
     this.bytes = bytes;
   }
 
-  /** A file as it comes from a bad network. */
+  /** Delivers a file slowly, like a poor network. */
   private static final class Slow extends FilterInputStream {
     private final long pauseNanos;
     private final int piece;
@@ -62,10 +62,10 @@ final class FileCalls implements AutoCloseable {
   }
 
   /**
-   * Sends a file, once.
+   * Uploads a file without retrying.
    *
-   * @param time how long its bytes take to leave
-   * @return null when the server did not say that it has it
+   * @param time how long the upload should take
+   * @return null if the server did not confirm the upload
    */
   @Nullable Parcel send(Person person, int number, Duration time) {
     byte[] content = bytes.of(number);
@@ -88,7 +88,7 @@ final class FileCalls implements AutoCloseable {
     }
   }
 
-  /** Takes back a file that no message has. */
+  /** Deletes a file that is not attached to a message. */
   Answer takeBack(Person person, Parcel parcel) throws IOException {
     HttpResponse<byte[]> response =
         answer(
@@ -97,10 +97,10 @@ final class FileCalls implements AutoCloseable {
   }
 
   /**
-   * Asks for the bytes of a file, once.
+   * Downloads a file without retrying.
    *
-   * @param shown whether a page had shown them a message with it
-   * @return the status; 0 when no answer came to its end
+   * @param shown whether the user had seen a message with this file in a page
+   * @return the HTTP status, or 0 if no complete response arrived
    */
   int open(Person person, Parcel parcel, boolean shown) {
     long asked = world.journal().now();
@@ -117,7 +117,7 @@ final class FileCalls implements AutoCloseable {
       status = response.statusCode();
       sum = status == 200 ? response.body() : "";
     } catch (IOException e) {
-      // it is said by the status
+      // recorded as status 0
     }
     int answered = status;
     String came = sum;

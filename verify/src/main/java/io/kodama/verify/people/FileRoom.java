@@ -19,17 +19,17 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * A room that people send files to, while others open them: its members, one of whom comes and
- * goes, and a stranger.
+ * A workload in which some users upload files to a room while others download them: the members,
+ * one of whom is repeatedly removed and added back, and one non-member.
  */
 public final class FileRoom implements AutoCloseable {
 
-  /** Its people and room are no others': their numbers are beyond those. */
+  /** User and room numbers start here so that they do not collide with those of other workloads. */
   private static final int FIRST = 2_000_000;
 
   private static final int SENDERS = 3;
 
-  /** The last one comes and goes. */
+  /** The last member is repeatedly removed and added back. */
   private static final int MEMBERS = SENDERS + 1;
 
   private static final Duration TOKENS_LAST = Duration.ofDays(1);
@@ -46,8 +46,8 @@ public final class FileRoom implements AutoCloseable {
   private final Visits visits;
 
   /**
-   * @param api as an application
-   * @param seed of the files' bytes
+   * @param api authenticated with an API key
+   * @param seed the seed for the file contents
    */
   public FileRoom(World world, KodamaApi api, String name, long seed, SplittableRandom random) {
     this.world = world;
@@ -75,7 +75,7 @@ public final class FileRoom implements AutoCloseable {
             new Door(world, api), FIRST, members.getFirst(), members.getLast(), random.split());
   }
 
-  /** The members and a stranger. */
+  /** Creates the members and one non-member. */
   private static List<Person> people(KodamaApi api, String name) {
     List<String> ids =
         api
@@ -100,10 +100,10 @@ public final class FileRoom implements AutoCloseable {
   }
 
   /**
-   * Sends nothing more but what waits for its message; then everybody reads everything, as far as
-   * they may.
+   * Stops uploading and sends messages for the files that are still unattached. Then every user
+   * reads everything they have access to.
    *
-   * @return false when that took too long
+   * @return false on timeout
    */
   public boolean end(Duration atMost, Remains remains) throws InterruptedException, IOException {
     long until = System.nanoTime() + atMost.toNanos();
@@ -115,7 +115,7 @@ public final class FileRoom implements AutoCloseable {
       good &= viewer.end(millisTo(until));
     }
     good &= visits.end(millisTo(until));
-    // What waits for a worker would look as if it waited for a message.
+    // A file whose message is still queued for a worker would look unattached.
     good &= awaitMessages(until);
     List<Remains.Waiting> waiting = remains.waiting();
     senders.forEach(sender -> sender.sendWaiting(waiting));
@@ -130,7 +130,7 @@ public final class FileRoom implements AutoCloseable {
     return Math.max(1, (until - System.nanoTime()) / 1_000_000);
   }
 
-  /** Until the room has every message that was accepted. */
+  /** Waits until the room contains every accepted message. */
   private boolean awaitMessages(long until) {
     while (System.nanoTime() < until) {
       try {
@@ -143,14 +143,14 @@ public final class FileRoom implements AutoCloseable {
           return true;
         }
       } catch (IOException e) {
-        // another time
+        // retry
       }
       LockSupport.parkNanos(POLL_NANOS);
     }
     return false;
   }
 
-  /** Every message of a room. */
+  /** Returns all messages of a room. */
   static List<JsonNode> all(ChangeCalls calls, Person reader, String room) throws IOException {
     List<JsonNode> all = new ArrayList<>();
     boolean more = true;

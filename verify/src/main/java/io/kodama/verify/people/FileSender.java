@@ -19,8 +19,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
- * Somebody who sends files, and then a message that has them, as applications do. Some messages are
- * deleted later, some files taken back or forgotten. A virtual thread of its own.
+ * A user who uploads files and then sends a message with them attached, as applications do. Some
+ * messages are deleted later, and some files are deleted or abandoned. Runs on a dedicated virtual
+ * thread.
  */
 final class FileSender {
 
@@ -37,13 +38,13 @@ final class FileSender {
   private final SplittableRandom random;
   private final Thread thread;
 
-  /** All that it was told that the server has. */
+  /** All uploads that the server confirmed. */
   private final Set<Parcel> own = new LinkedHashSet<>();
 
-  /** Its messages that stand, by number. */
+  /** The files of this sender's undeleted messages, by message number. */
   private final Map<Long, List<Parcel>> sent = new HashMap<>();
 
-  /** Every message that was accepted. */
+  /** The numbers of all accepted messages. */
   private final Set<Long> accepted = new HashSet<>();
 
   private volatile boolean ending;
@@ -71,7 +72,7 @@ final class FileSender {
     thread.start();
   }
 
-  /** Begins nothing new; false when the last was not answered in time. */
+  /** Stops the sender. Returns false if its last request did not complete in time. */
   boolean end(long millis) throws InterruptedException {
     ending = true;
     return thread.join(Duration.ofMillis(millis));
@@ -117,10 +118,10 @@ final class FileSender {
   }
 
   /**
-   * Each in a message of its own: what was kept and forgotten, and what an upload without an answer
-   * has left. Only after the end.
+   * Sends each unattached file in a separate message: abandoned uploads, and uploads whose response
+   * was lost. Call only after the sender has stopped.
    *
-   * @param waiting what the store has of its files that no message has
+   * @param waiting the unattached files in the store
    */
   void sendWaiting(List<Remains.Waiting> waiting) {
     Set<Parcel> left = new LinkedHashSet<>(parcels.at(Place.WAITING));
@@ -133,7 +134,7 @@ final class FileSender {
     left.forEach(one -> send(List.of(one)));
   }
 
-  /** The numbers of all messages that were accepted. Only after the end. */
+  /** Returns the numbers of all accepted messages. Call only after the sender has stopped. */
   Set<Long> accepted() {
     return accepted;
   }
@@ -155,7 +156,7 @@ final class FileSender {
     }
   }
 
-  /** Whichever comes first. */
+  /** Races sending the message against deleting one of its files. */
   private void sendAndTakeBack(List<Parcel> some) {
     Parcel one = some.getLast();
     boolean[] gone = new boolean[1];
@@ -181,7 +182,7 @@ final class FileSender {
             () -> {
               tries[0]++;
               Answer answer = files.takeBack(person, parcel);
-              // Who asks again may find that the first time had done it.
+              // A 404 on a retry may mean that an earlier attempt succeeded.
               return answer.status() == 404 && tries[0] > 1
                   ? new Answer(204, answer.body())
                   : answer;
@@ -192,7 +193,7 @@ final class FileSender {
     return gone;
   }
 
-  /** One of the newest: a message is deleted by its place, which a page tells. */
+  /** Deletes a recent message. Deletion needs the sequence number, which is read from a page. */
   private void delete() {
     try {
       for (JsonNode message : messages.newest(person, room).body().path("messages")) {
@@ -207,7 +208,7 @@ final class FileSender {
         }
       }
     } catch (IOException e) {
-      // another time
+      // try again in a later round
     }
   }
 }

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Removes guests from their rooms and adds them again. Who is out tries all the same, from every
- * device and over HTTP, to write, to read and to watch. One virtual thread for each room.
+ * Repeatedly removes guests from their rooms and adds them back. A removed guest keeps trying to
+ * send, read and subscribe, from its devices and over HTTP. Runs one virtual thread per room.
  */
 public final class Guests {
 
@@ -50,7 +50,7 @@ public final class Guests {
     threads.forEach(Thread::start);
   }
 
-  /** All guests are in again when it returns, unless that took too long: then false. */
+  /** Stops and waits until all guests are members again. Returns false on timeout. */
   public boolean end(long seconds) throws InterruptedException {
     ending = true;
     long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);

@@ -14,12 +14,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
-/** Writes down what is left of a room's files when nobody sends any more. */
+/** Records the final state of a room's files after all senders have stopped. */
 final class Inventory {
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
-  /** For so long bytes may outlive their message. */
+  /** How long a file's content may remain in storage after its message is deleted. */
   private static final Duration TO_REMOVE = Duration.ofSeconds(60);
 
   private final World world;
@@ -37,8 +37,8 @@ final class Inventory {
   }
 
   /**
-   * Each member reads all messages and opens all files, and so tries the stranger; false when not
-   * everybody had an answer in time.
+   * Makes each member read all messages and download all files, and makes the non-member try the
+   * downloads too. Returns false if a member did not get every response in time.
    */
   boolean read(List<Person> members, Person stranger, long until) throws InterruptedException {
     AtomicBoolean good = new AtomicBoolean(true);
@@ -92,7 +92,7 @@ final class Inventory {
     return List.of();
   }
 
-  /** Asks until there is an answer that says yes or no. */
+  /** Retries the download until the server returns a definitive response. */
   private boolean open(Person person, Parcel parcel, boolean shown, long until) {
     int status = files.open(person, parcel, shown);
     while ((status == 0 || status == 429 || status >= 500) && System.nanoTime() < until) {
@@ -102,7 +102,10 @@ final class Inventory {
     return status != 0 && status < 500;
   }
 
-  /** Waits until the bytes of what is gone are, too, for as long as that may take. */
+  /**
+   * Waits, up to the removal timeout, until the content of deleted files has left storage, and
+   * records what remains.
+   */
   void lookForBytes(Remains remains) throws IOException {
     Map<String, Integer> gone = new HashMap<>();
     parcels.at(Place.GONE).forEach(one -> gone.put(one.id(), one.number()));
@@ -119,7 +122,7 @@ final class Inventory {
     world.journal().write(at -> new Event.Lying(at, lying));
   }
 
-  /** What lies there and should not. */
+  /** Returns the files that are still in storage but should not be. */
   private static List<Integer> left(Remains remains, Map<String, Integer> gone) throws IOException {
     List<Integer> left = new ArrayList<>();
     Set<String> lying = remains.lying();

@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Has people publish live events in the rooms that they talk in: what passes, and values that rooms
- * keep. Now and then much comes at once in the largest room, where some read slowly. One virtual
- * thread.
+ * A workload that publishes live events in the users' rooms, both transient events and retained
+ * values. It occasionally sends a burst to the largest room, where some devices are slow consumers.
+ * Runs on one virtual thread.
  */
 public final class Moments {
 
@@ -21,15 +21,15 @@ public final class Moments {
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
   private static final List<String> VALUES = List.of("price", "topic", "stage");
 
-  /** One in so many turns is a flood: one in ten seconds. */
+  /** One in this many iterations is a burst, about one every ten seconds. */
   private static final int FLOODS = 400;
 
-  /** As many as a connection may publish at once, and as many connections as a room takes. */
+  /** The burst limit of one connection, and the number of such bursts that a room accepts. */
   private static final int FLOOD = 45;
 
   private static final int FLOODING = 3;
 
-  /** Every so many-th device reads slowly. */
+  /** One in this many devices is a slow consumer. */
   private static final int SLOW = 5;
 
   private final World world;
@@ -91,7 +91,7 @@ public final class Moments {
     return some.get(random.nextInt(some.size()));
   }
 
-  /** Every room has a last value of each kind, and nothing is published after it. */
+  /** Stops the workload and publishes a final retained value of each kind in every room. */
   public void end() throws InterruptedException {
     ending = true;
     thread.join();
@@ -102,8 +102,8 @@ public final class Moments {
   }
 
   /**
-   * Has one device of each person come again, as somebody who comes late, and waits until all who
-   * watch a room know the same of it; false when that took too long.
+   * Reconnects one device of each user as a late joiner and waits until all subscribers of a room
+   * agree on its retained values. Returns false on timeout.
    */
   public boolean comeToRest(Duration atMost) {
     List<Device> late = devices.values().stream().map(List::getFirst).toList();

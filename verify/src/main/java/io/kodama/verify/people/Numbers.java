@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.zip.CRC32;
 
 /**
- * The messages of one run by number: the number is in the {@code client_id}, and the content
- * follows from it. Any thread.
+ * Numbers the messages of a run. The number is encoded in the {@code client_id}, and the content is
+ * derived from it. Thread-safe.
  */
 public final class Numbers {
 
@@ -23,28 +23,28 @@ public final class Numbers {
   private final AtomicLongArray made = new AtomicLongArray(KEPT);
 
   public Numbers(UUID run) {
-    // random version and variant stay where RFC 9562 wants them: in the first 24 characters
+    // the UUID's version and variant (RFC 9562) are in the first 24 characters and stay intact
     this.prefix = run.toString().substring(0, PREFIX);
   }
 
-  /** What all ids begin with. */
+  /** Returns the prefix shared by all client IDs of the run. */
   public String prefix() {
     return prefix;
   }
 
-  /** A new message, made at that moment of the run. */
+  /** Allocates a message number and records its creation time. */
   long next(long now) {
     long n = next.getAndIncrement();
     made.set((int) (n % KEPT), now);
     return n;
   }
 
-  /** When a message was made; good for the last 65,536. */
+  /** Returns a message's creation time. Only the last 65,536 messages are tracked. */
   long madeAt(long n) {
     return next.get() - n > KEPT ? 0 : made.get((int) (n % KEPT));
   }
 
-  /** How many there are. */
+  /** Returns the number of messages created so far. */
   public long count() {
     return next.get();
   }
@@ -57,7 +57,7 @@ public final class Numbers {
     return prefix + "%012x".formatted(n);
   }
 
-  /** The number in an id; {@link Event#FOREIGN} for one that is not of this run. */
+  /** Returns the number in a client ID, or {@link Event#FOREIGN} if the ID is not from this run. */
   long number(String clientId) {
     if (clientId.length() != PREFIX + DIGITS || !clientId.startsWith(prefix)) {
       return Event.FOREIGN;

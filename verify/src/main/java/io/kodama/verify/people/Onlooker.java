@@ -13,8 +13,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A device that keeps a {@link Copy} of a room over all connections, and hears of changes. A
- * virtual thread of its own connects and reads; now and then it goes away by itself.
+ * A device that subscribes to message changes and maintains a {@link Copy} of a room across
+ * reconnects. A dedicated virtual thread connects and reads. The device occasionally disconnects at
+ * random.
  */
 final class Onlooker {
 
@@ -23,7 +24,7 @@ final class Onlooker {
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long LONGEST_ABSENCE_MILLIS = 3_000;
 
-  /** One in so many ticks it goes away. */
+  /** The device disconnects on one in this many ticks. */
   private static final int LEAVES = 100;
 
   private final World world;
@@ -73,7 +74,7 @@ final class Onlooker {
     return copy;
   }
 
-  /** From now on it goes away no more by itself. */
+  /** Disables the random disconnects. */
   void stay() {
     staying = true;
   }
@@ -169,7 +170,7 @@ final class Onlooker {
     ask(true);
   }
 
-  /** Asks for what is missing, unless a question is open that was not answered just now. */
+  /** Requests missing data, unless another request is still pending. */
   private synchronized void ask(boolean answered) {
     if (session != null && (answered || askedAt == 0)) {
       ObjectNode question = copy.question();
@@ -180,9 +181,7 @@ final class Onlooker {
     }
   }
 
-  /**
-   * A refused question, or a room that the server has forgotten to speak of, is asked for again.
-   */
+  /** Requests data that is still missing. Disconnects if a request has timed out, or at random. */
   private void tick() {
     boolean silent;
     boolean goes;

@@ -1,9 +1,9 @@
 package io.kodama.verify.people;
 
 /**
- * A file that the server has.
+ * A file stored on the server.
  *
- * @param number of the run
- * @param id the server's
+ * @param number its number in this run
+ * @param id the ID assigned by the server
  */
 record Parcel(int number, String id) {}

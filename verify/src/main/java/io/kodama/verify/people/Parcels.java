@@ -9,16 +9,16 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** The files of a run as its people know them. Any thread. */
+/** Tracks the files of a run and their states, as known to the simulated users. Thread-safe. */
 final class Parcels {
 
-  /** Where one is. */
+  /** The state of a file. */
   enum Place {
-    /** With its sender: no message has it. */
+    /** Uploaded, but not attached to a message. */
     WAITING,
-    /** In a message. */
+    /** Attached to a message. */
     SENT,
-    /** Nowhere, as its message was deleted or somebody took it back. */
+    /** Deleted, directly or with its message. */
     GONE
   }
 
@@ -40,7 +40,7 @@ final class Parcels {
         .toList();
   }
 
-  /** Null when there is none. */
+  /** Returns a random file in this state, or null if there is none. */
   @Nullable Parcel any(Place place, SplittableRandom random) {
     List<Parcel> some = at(place);
     return some.isEmpty() ? null : some.get(random.nextInt(some.size()));

@@ -1,9 +1,9 @@
 package io.kodama.verify.people;
 
-/** One user of the run. */
+/** A simulated user. */
 public record Person(int number, String userId, String token) {
 
-  /** Without the token, so that a log cannot hold it. */
+  /** Omits the token so that it never appears in a log. */
   @Override
   public String toString() {
     return "Person[" + number + ", " + userId + "]";

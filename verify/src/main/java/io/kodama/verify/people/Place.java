@@ -2,21 +2,24 @@ package io.kodama.verify.people;
 
 import io.kodama.client.SeqCursor;
 
-/** How far a device has one room. Used under the lock of its device. */
+/** One device's sync state for one room. Guarded by the lock of the owning {@code Reading}. */
 final class Place {
 
-  /** No page is on its way. */
+  /** No page request is pending. */
   static final long IDLE = -1;
 
-  /** Up to where it has everything, and what it heard of. */
+  /** The position up to which the device has every message, and the latest position it knows of. */
   final SeqCursor cursor = new SeqCursor(0);
 
-  /** When it asked for a page, in microseconds of the run; {@link #IDLE} when it waits for none. */
+  /**
+   * When the pending page was requested, in microseconds since the start of the run, or {@link
+   * #IDLE} if none is pending.
+   */
   long asked = IDLE;
 
-  /** After which message that page begins. */
+  /** The sequence number after which the pending page starts. */
   long askedAfter;
 
-  /** Whether to ask again as soon as that page, or a refusal, is there. */
+  /** Whether to send another request once the pending one is answered or rejected. */
   boolean again;
 }

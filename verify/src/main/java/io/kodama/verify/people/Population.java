@@ -17,14 +17,14 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * The users and rooms of a run, made anew for it: pairs, small groups, larger ones, and one room of
- * all. The last users are guests, who are removed from groups and added again; their rooms' first
- * member owns the room and is no guest. Immutable.
+ * The users and rooms created for a run: direct rooms, small and larger groups, and one room with
+ * all users. The last users are guests, who are repeatedly removed from groups and added back. The
+ * first member of a guest's room owns it and is not a guest. Immutable.
  *
- * @param rooms those that people talk in, guests' rooms too
- * @param guestRooms the rooms that guests come and go in
- * @param canaries further users, who only watch
- * @param canary their room
+ * @param rooms the rooms that users chat in, including the guests' rooms
+ * @param guestRooms the rooms that guests are removed from and added to
+ * @param canaries additional users who only monitor the message flow
+ * @param canary the canaries' room
  */
 public record Population(
     List<Person> people,
@@ -39,13 +39,13 @@ public record Population(
   /**
    * A room.
    *
-   * @param members the numbers of those it begins with; the first owns it, and in a guest's room
-   *     the last is the guest
-   * @param guest whether a guest comes and goes in it
+   * @param members the numbers of the initial members; the first is the owner, and in a guest's
+   *     room the last is the guest
+   * @param guest whether the room has a guest
    */
   public record Room(int number, String id, List<Integer> members, boolean guest) {}
 
-  /** A room to be made. */
+  /** A room to create. */
   private record Wish(RoomType type, List<Integer> members, boolean guests) {}
 
   public Population {
@@ -56,9 +56,9 @@ public record Population(
   }
 
   /**
-   * Makes users and rooms.
+   * Creates the users and rooms.
    *
-   * @param users how many, guests included; at least 8
+   * @param users the number of users, including guests; at least 8
    */
   public static Population make(
       AdminApi api, World world, String name, int users, int canaries, SplittableRandom random) {
@@ -132,7 +132,7 @@ public record Population(
     return List.copyOf(all.subList(0, Math.min(size, of)));
   }
 
-  /** The devices of all: one to three each, spread over the ways to the server. */
+  /** Creates one to three devices per user, distributed over the endpoints. */
   public Map<Integer, List<Device>> devices(World world, List<Entry> entries) {
     Map<Integer, List<Device>> devices = new HashMap<>();
     int count = 0;
@@ -146,7 +146,10 @@ public record Population(
     return devices;
   }
 
-  /** All ways, beginning with another one each; who lives behind a bad network has no other. */
+  /**
+   * Returns the endpoints rotated by an offset. A device whose first endpoint is exclusive gets no
+   * fallback.
+   */
   static List<Entry> rotated(List<Entry> entries, int by) {
     List<Entry> ways = new ArrayList<>(entries);
     Collections.rotate(ways, -by);
@@ -161,7 +164,7 @@ public record Population(
     return number < people.size() ? people.get(number) : canaries.get(number - people.size());
   }
 
-  /** Every room, the canaries' too. */
+  /** Returns all rooms, including the canaries' room. */
   List<Room> all() {
     List<Room> all = new ArrayList<>(rooms);
     all.add(canary);

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
- * How far one device has each of its rooms, from the first message on; it asks for what it misses.
- * Any thread.
+ * Tracks one device's position in each of its rooms, starting at the first message, and requests
+ * missing messages. Thread-safe.
  */
 final class Reading {
 
@@ -27,7 +27,7 @@ final class Reading {
   private final Map<Integer, Place> places = new HashMap<>();
 
   /**
-   * @param ear is told of every message that the device gets, on its thread
+   * @param ear called on the device's thread for every message it receives
    */
   Reading(World world, Person person, BiConsumer<Integer, Row> ear) {
     this.world = world;
@@ -43,14 +43,17 @@ final class Reading {
     return place(room).cursor.position();
   }
 
-  /** Whether an answer on the open connection takes longer than that. */
+  /**
+   * Returns whether a request on the current connection has been pending for longer than the
+   * timeout.
+   */
   synchronized boolean overdue(long patienceNanos) {
     long since = world.journal().now() - TimeUnit.NANOSECONDS.toMicros(patienceNanos);
     return places.values().stream()
         .anyMatch(place -> place.asked != Place.IDLE && place.asked < since);
   }
 
-  /** The connection is gone, and with it every answer that was to come. */
+  /** Abandons all pending requests after a disconnect. */
   synchronized void lost() {
     for (Place place : places.values()) {
       place.asked = Place.IDLE;
@@ -58,7 +61,7 @@ final class Reading {
     }
   }
 
-  // --- hearing
+  // --- live messages
 
   void live(Session open, Message message) {
     Integer room = world.room(message.roomId());
@@ -77,7 +80,7 @@ final class Reading {
     ear.accept(room, row);
   }
 
-  /** A room has messages up to there. */
+  /** Records that the room has messages up to {@code seq}, and requests any that are missing. */
   void heardOf(Session open, int room, long seq) {
     boolean behind;
     synchronized (this) {
@@ -90,9 +93,9 @@ final class Reading {
     }
   }
 
-  // --- asking
+  // --- requests
 
-  /** One question for a room at a time: an answer does not say which question it belongs to. */
+  /** Allows one pending request per room, because a response does not identify its request. */
   synchronized void ask(Session open, int room) {
     Place place = place(room);
     if (place.asked != Place.IDLE) {
@@ -104,7 +107,7 @@ final class Reading {
     open.enqueue(writer -> askNow(writer, room));
   }
 
-  /** On the writer. */
+  /** Runs on the writer thread. */
   private void askNow(Session open, int room) throws IOException {
     long after = begin(room);
     Event.Asked asked =
@@ -123,7 +126,7 @@ final class Reading {
     place(room).asked = at;
   }
 
-  // --- answers
+  // --- responses
 
   void page(Session open, ServerFrame.SyncPage page) {
     Integer room = world.room(page.roomId());
@@ -151,7 +154,7 @@ final class Reading {
     }
   }
 
-  /** A copy of what was asked. */
+  /** Returns a snapshot of the pending request. */
   private synchronized Place question(int room) {
     Place copy = new Place();
     copy.asked = place(room).asked;
@@ -159,7 +162,7 @@ final class Reading {
     return copy;
   }
 
-  /** No answer is awaited any more; whether to ask again. */
+  /** Clears the pending request and returns whether to send another. */
   private synchronized boolean answered(int room) {
     place(room).asked = Place.IDLE;
     return place(room).again;
@@ -172,7 +175,7 @@ final class Reading {
     }
     long asked = question(room).asked;
     if (asked == Place.IDLE) {
-      return; // a signal was refused
+      return; // the rejection was for a typing indicator or read marker
     }
     world
         .journal()

@@ -3,19 +3,19 @@ package io.kodama.verify.people;
 import java.time.Duration;
 
 /**
- * How long it took until all was well again.
+ * The time needed to recover from a fault.
  *
- * @param messages until new ones of everybody had reached everybody
- * @param api until a page of history was answered
+ * @param messages until new messages from every sender reached every recipient
+ * @param api until a history request succeeded
  */
 public record Recovery(Duration messages, Duration api) {
 
-  /** Until both. */
+  /** Returns the time until both had recovered. */
   public Duration whole() {
     return messages.compareTo(api) > 0 ? messages : api;
   }
 
-  /** The same for somebody who began to count earlier. */
+  /** Returns these times measured from an earlier starting point. */
   public Recovery since(Duration earlier) {
     return new Recovery(messages.plus(earlier), api.plus(earlier));
   }

@@ -4,21 +4,21 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 
-/** What a server has of files besides what it shows. Any thread; blocks. */
+/** Inspects a server's file storage directly, bypassing the API. Thread-safe; blocking. */
 public interface Remains {
 
   /**
-   * A file that no message has.
+   * A file that is not attached to a message.
    *
-   * @param userId who sent it
+   * @param userId the uploader
    */
   record Waiting(String fileId, String name, String userId) {}
 
   List<Waiting> waiting() throws IOException;
 
-  /** The ids of all files whose bytes lie somewhere. */
+  /** Returns the IDs of all files whose content is in storage. */
   Set<String> lying() throws IOException;
 
-  /** The ids of all files that the server knows of, also of those that it is about to remove. */
+  /** Returns the IDs of all files in the database, including those scheduled for removal. */
   Set<String> known() throws IOException;
 }

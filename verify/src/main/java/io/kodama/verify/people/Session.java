@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * One connection. The device's thread opens and reads; a virtual thread of the session's own does
- * all the writing, so that a network that takes nothing stops nobody else.
+ * One WebSocket connection. The device's thread connects and reads. A separate virtual thread does
+ * all writing, so a stalled network blocks no other thread.
  */
 final class Session {
 
@@ -26,18 +26,18 @@ final class Session {
   private static final FrameCodec CODEC = new FrameCodec();
   private static final Duration OPENING = Duration.ofSeconds(5);
 
-  /** More than two heartbeats of the server. */
+  /** Longer than two server heartbeat intervals. */
   private static final Duration SILENCE = Duration.ofSeconds(60);
 
   private static final int MAX_BYTES = 16 * 1024 * 1024;
   private static final int ABNORMAL = 1006;
 
-  /** Something to be written; runs on the writer. */
+  /** A write operation that runs on the writer thread. */
   interface Writing {
     void to(Session session) throws IOException;
   }
 
-  /** How it ended. */
+  /** The close code and reason. */
   record Ending(int code, String why) {}
 
   final int number;
@@ -53,15 +53,15 @@ final class Session {
   }
 
   /**
-   * Connects, says hello, and hands over every frame until the connection ends.
+   * Connects, sends the hello frame, and passes on every frame until the connection closes.
    *
-   * @param events takes live events
+   * @param events receives live events
    */
   Ending run(ClientFrame.Hello hello, Consumer<ServerFrame> sink, Consumer<LiveEvent> events) {
     return run(CODEC.encodeUtf8(hello), text -> read(text, sink, events));
   }
 
-  /** Live events are frames that the plain way to parse does not know. */
+  /** Parses in two passes, because the basic parser reports live events as unknown frames. */
   private static void read(byte[] text, Consumer<ServerFrame> sink, Consumer<LiveEvent> events) {
     AtomicBoolean others = new AtomicBoolean();
     CODEC.parse(
@@ -85,9 +85,9 @@ final class Session {
   }
 
   /**
-   * The same, as it goes over the wire.
+   * Like the other overload, but with raw bytes.
    *
-   * @param sink takes the text of each WebSocket message
+   * @param sink receives the text of each WebSocket message
    */
   Ending run(byte[] hello, Consumer<byte[]> sink) {
     try {
@@ -125,17 +125,17 @@ final class Session {
     return outgoing.size();
   }
 
-  /** On the writer. */
+  /** Call only on the writer thread. */
   void send(ClientFrame frame) throws IOException {
     send(CODEC.encodeUtf8(frame));
   }
 
-  /** On the writer. */
+  /** Call only on the writer thread. */
   void send(byte[] text) throws IOException {
     socket.send(text);
   }
 
-  /** Ends the connection as a lost network does. Any thread. */
+  /** Drops the connection like a network failure. Thread-safe. */
   void cut(String why) {
     given = why;
     socket.close();
@@ -158,7 +158,7 @@ final class Session {
     }
   }
 
-  /** Nothing is written any more when it returns. */
+  /** Closes the socket and waits for the writer thread to exit. */
   private void end() {
     socket.close();
     writer.interrupt();

@@ -17,13 +17,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Keeps people going while there is trouble, and brings them to rest when it is over. */
+/** Keeps devices connected during faults, and waits for the system to settle afterwards. */
 public final class Settling {
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /** A history that does not grow for so long is complete. */
+  /** A history that has not grown for this long is considered complete. */
   private static final Duration QUIET = Duration.ofSeconds(6);
 
   private static final int PAGE = 200;
@@ -42,7 +42,10 @@ public final class Settling {
     this.devices = List.copyOf(devices);
   }
 
-  /** From now on devices give up connections that do not answer, and go home where they can. */
+  /**
+   * Starts background tasks that close unresponsive connections and move devices back to their
+   * preferred endpoint once it is ready.
+   */
   public static void keepGoing(World world, List<Device> devices) {
     List<Device> all = List.copyOf(devices);
     world.every(PATIENCE_MILLIS, () -> all.forEach(Device::checkPatience));
@@ -63,7 +66,7 @@ public final class Settling {
     }
   }
 
-  /** Waits until every message has its answer; false when that took too long. */
+  /** Waits until every message is acked or rejected. Returns false on timeout. */
   public boolean acked(Duration atMost) {
     return await(atMost, () -> devices.stream().allMatch(device -> device.unacked() == 0));
   }
@@ -79,7 +82,9 @@ public final class Settling {
     return true;
   }
 
-  /** Reads all of every room, page by page, once nothing is added any more. */
+  /**
+   * Waits until no more messages are added, then reads the full history of every room page by page.
+   */
   public void readHistory(Path file, Duration atMost) {
     awaitQuiet(atMost);
     try (Journal pages = Journal.create(file)) {
@@ -149,7 +154,7 @@ public final class Settling {
     throw failure;
   }
 
-  /** Waits until every device has all of its rooms, or that took too long. */
+  /** Waits until every device has all messages of its rooms. Returns false on timeout. */
   public boolean complete(History history, Duration atMost) {
     return await(
         atMost,

@@ -9,16 +9,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Has people talk at a mean rate: messages become due whatever the server does. Small rooms are
- * livelier than large ones, so that copies are some few for each message. What nobody can say now,
- * because too much is unanswered, is counted and left out. One virtual thread.
+ * An open-loop workload that sends messages at a mean rate, regardless of how the server responds.
+ * Small rooms are busier than large ones, which keeps the mean fan-out low. Messages that cannot be
+ * sent because too many are unacked are counted and skipped. Runs on one virtual thread.
  */
 public final class Talk {
 
   private static final long TICK_NANOS = 2_000_000;
   private static final int TRIES = 3;
 
-  /** One in so many turns is a signal besides. */
+  /** One in this many messages is followed by a typing indicator and a read marker. */
   private static final int SIGNALS = 50;
 
   private final Map<Integer, List<Device>> devices;
@@ -30,8 +30,7 @@ public final class Talk {
   private volatile boolean ending;
 
   /**
-   * @param rooms those that people talk in all the time; guests say only what {@link Guests} has
-   *     them say
+   * @param rooms the rooms to send to; a guest sends to its guest room only through {@link Guests}
    */
   public Talk(
       Map<Integer, List<Device>> devices,
@@ -53,12 +52,12 @@ public final class Talk {
     thread.start();
   }
 
-  /** Messages that were due and not said. */
+  /** Returns the number of messages that were due but skipped. */
   public long heldBack() {
     return heldBack.get();
   }
 
-  /** Nothing new is said when it returns. */
+  /** Stops the workload. No new message is sent after this returns. */
   public void end() throws InterruptedException {
     ending = true;
     thread.join();
@@ -96,7 +95,7 @@ public final class Talk {
     return some.get(random.nextInt(some.size()));
   }
 
-  /** In guests' rooms the last member is the guest. */
+  /** Returns the member count without the guest, who is the last member of a guest's room. */
   private static int settled(Room room) {
     return room.guest() ? room.members().size() - 1 : room.members().size();
   }

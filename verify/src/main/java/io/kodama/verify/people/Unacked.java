@@ -11,18 +11,17 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The messages of one device that have no ack yet: each is sent again, as the same message, on
- * every new connection and after every refusal for now. Any thread.
+ * One device's unacknowledged messages. Each is resent with the same client ID on every new
+ * connection and after every temporary rejection. Thread-safe.
  */
 final class Unacked {
 
-  /** Who waits for so many says nothing new. */
+  /** The device sends no new messages while this many are pending. */
   private static final int MOST = 200;
 
   private static final int RETRY_MILLIS = 250;
   private static final long NOT_ON_ITS_WAY = Long.MAX_VALUE;
 
-  /** One of them. */
   private static final class Pending {
     final int room;
     long sentNanos = NOT_ON_ITS_WAY;
@@ -49,19 +48,22 @@ final class Unacked {
     return pending.size() >= MOST;
   }
 
-  /** Whether an answer on the open connection takes longer than that. */
+  /**
+   * Returns whether a message on the current connection has waited for its ack longer than the
+   * timeout.
+   */
   synchronized boolean overdue(long patienceNanos) {
     long now = System.nanoTime();
     return pending.values().stream()
         .anyMatch(one -> one.sentNanos != NOT_ON_ITS_WAY && now - one.sentNanos > patienceNanos);
   }
 
-  /** The connection is gone, and with it every answer that was to come. */
+  /** Marks all messages as not in flight after a disconnect. */
   synchronized void lost() {
     pending.values().forEach(one -> one.sentNanos = NOT_ON_ITS_WAY);
   }
 
-  /** Makes a new message and sends it; on the writer of a session. */
+  /** Creates and sends a new message. Runs on the connection's writer thread. */
   void say(Session open, int room) throws IOException {
     long n = world.numbers().next(world.journal().now());
     synchronized (this) {
@@ -85,7 +87,7 @@ final class Unacked {
     }
   }
 
-  /** Sends all of them on a new connection, in the order in which they were made. */
+  /** Resends all pending messages on a new connection, in creation order. */
   void repeatAll(Session open) {
     List<Long> all;
     synchronized (this) {
@@ -122,7 +124,7 @@ final class Unacked {
     }
   }
 
-  /** How long to wait after a refusal for now, in milliseconds, with jitter. */
+  /** Returns the delay after a temporary rejection, in milliseconds, with jitter. */
   static long wait(ServerFrame.Refusal refusal) {
     Long asked = refusal.retryAfterMs();
     long wait = asked == null ? RETRY_MILLIS : asked;

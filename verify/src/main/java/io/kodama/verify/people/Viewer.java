@@ -10,8 +10,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Somebody who opens the files of a room's newest messages, and tries those that are not theirs to
- * have: of no message yet, and gone ones. A virtual thread of its own.
+ * A user who downloads the files of a room's latest messages, and also tries files that should be
+ * inaccessible: unattached and deleted ones. Runs on a dedicated virtual thread.
  */
 final class Viewer {
 
@@ -77,7 +77,7 @@ final class Viewer {
     }
   }
 
-  /** The files of a message. */
+  /** Returns the files attached to a message. */
   static List<Parcel> of(JsonNode message) {
     List<Parcel> some = new ArrayList<>();
     for (JsonNode file : message.path("files")) {

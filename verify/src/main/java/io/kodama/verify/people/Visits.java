@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 
-/** Has one person come to a room and go again. A virtual thread of its own. */
+/**
+ * Repeatedly removes one user from a room and adds them back. Runs on a dedicated virtual thread.
+ */
 final class Visits {
 
   private final Door door;
@@ -16,7 +18,7 @@ final class Visits {
   private volatile boolean ending;
 
   /**
-   * @param guest is a member at first
+   * @param guest must initially be a member
    */
   Visits(Door door, int room, Person owner, Person guest, SplittableRandom random) {
     this.door = door;
@@ -31,7 +33,7 @@ final class Visits {
     thread.start();
   }
 
-  /** The guest is a member again when it returns, unless that took too long: then false. */
+  /** Stops and waits until the guest is a member again. Returns false on timeout. */
   boolean end(long millis) throws InterruptedException {
     ending = true;
     return thread.join(Duration.ofMillis(millis));

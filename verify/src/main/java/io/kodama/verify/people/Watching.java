@@ -18,12 +18,12 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The live events of one device: it watches the rooms that it knows of, and publishes. The data of
- * an event are its number and, where much is published at once, something long. Any thread.
+ * Handles one device's live events: subscribes to the rooms it knows, and publishes. An event's
+ * data is its number, plus padding for burst events. Thread-safe.
  */
 final class Watching {
 
-  /** What comes in great numbers, and makes slow readers fall behind. */
+  /** The name of burst events, which make slow consumers fall behind. */
   static final String FLOOD = "flood";
 
   private static final String PADDING = "\"" + "x".repeat(3_500) + "\"";
@@ -45,7 +45,7 @@ final class Watching {
     slow = true;
   }
 
-  /** Watches all rooms that the server named. */
+  /** Subscribes to all rooms listed in the welcome frame. */
   void begin(Session open, Collection<Integer> known) {
     synchronized (this) {
       rooms.addAll(known);
@@ -53,7 +53,7 @@ final class Watching {
     open.enqueue(this::ask);
   }
 
-  /** Watches another room too; on the writer. */
+  /** Adds a room to the subscription. Runs on the writer thread. */
   void ask(Session open, int room) throws IOException {
     synchronized (this) {
       rooms.add(room);
@@ -70,23 +70,29 @@ final class Watching {
     open.send(new ClientFrame.Watch(wanted.stream().map(world::roomId).toList()));
   }
 
-  /** The connection is gone, and with it what was known of its rooms. */
+  /** Clears the subscriptions and retained values after a disconnect. */
   synchronized void lost() {
     rooms.clear();
     kept.clear();
   }
 
-  /** What the room keeps from now on is not heard of; whoever is back is told all of it. */
+  /**
+   * Discards a room's retained values, which no longer receive updates. The server resends them if
+   * the user is added back.
+   */
   synchronized void left(int room) {
     kept.remove(room);
   }
 
-  /** Whether a refusal is about live events; refused events are lost, as they may be. */
+  /**
+   * Returns whether a rejection concerns live events. Rejected events are dropped, which the
+   * protocol allows.
+   */
   static boolean isRefused(ServerFrame.Refusal refusal) {
     return refusal.name() != null || refusal.word().equals("not_found");
   }
 
-  /** On the writer. */
+  /** Runs on the writer thread. */
   void publish(Session open, int room, String name, String keep, int count) throws IOException {
     for (int i = 0; i < count; i++) {
       long n = NUMBERS.getAndIncrement();
@@ -104,7 +110,7 @@ final class Watching {
     };
   }
 
-  /** On the device's thread. */
+  /** Runs on the device's thread. */
   void heard(Session open, LiveEvent event) {
     Integer room = world.room(event.roomId());
     if (room == null) {
@@ -148,7 +154,7 @@ final class Watching {
     }
   }
 
-  /** A copy of what the rooms keep, by room: of each value the number. */
+  /** Returns a snapshot of the retained values: for each room, the event number of each value. */
   synchronized Map<Integer, Map<String, Long>> kept() {
     Map<Integer, Map<String, Long>> copy = new TreeMap<>();
     kept.forEach((room, values) -> copy.put(room, Map.copyOf(values)));

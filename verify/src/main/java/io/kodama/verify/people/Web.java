@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * People who use the HTTP API besides: they read a page of some room, and now and then send a
- * message, repeating it until it is accepted. One virtual thread draws; each message that is under
- * way has its own.
+ * A workload on the HTTP API. Users read pages of random rooms and sometimes send a message,
+ * retrying until it is accepted. One virtual thread picks the actions, and each in-flight message
+ * has its own thread.
  */
 public final class Web {
 
@@ -24,7 +24,7 @@ public final class Web {
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
   private static final int MOST_SENDING = 32;
 
-  /** One in so many turns sends. */
+  /** One in this many iterations sends a message. */
   private static final int SENDS = 3;
 
   private final World world;
@@ -46,7 +46,7 @@ public final class Web {
     thread.start();
   }
 
-  /** Stops, and waits until what was under way is accepted; false when that took too long. */
+  /** Stops and waits until all in-flight messages are accepted. Returns false on timeout. */
   public boolean end(long seconds) throws InterruptedException {
     ending = true;
     thread.join();
@@ -68,7 +68,7 @@ public final class Web {
     }
   }
 
-  /** Reads a page; whether there was an answer, of whatever kind. */
+  /** Reads a page. Returns false if the request failed with a server or network error. */
   boolean read(Person person, int room, long after) {
     long asked = world.journal().now();
     try {

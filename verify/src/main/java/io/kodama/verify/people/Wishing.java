@@ -8,13 +8,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/** Says what somebody wishes until there is an answer, and writes both down. Any thread; blocks. */
+/**
+ * Retries a user's operation until it gets a definitive response, and records the request and the
+ * result. Thread-safe; blocking.
+ */
 final class Wishing {
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
   private static final AtomicInteger WISHES = new AtomicInteger();
 
-  /** Says something once; may be said again. */
+  /** One attempt of an operation that is safe to retry. */
   @FunctionalInterface
   interface Try {
     Answer say() throws IOException;
@@ -28,7 +31,7 @@ final class Wishing {
     this.person = person;
   }
 
-  /** Whether it was granted; false also at the end of the world. */
+  /** Returns whether the operation succeeded. Also returns false if the run ends first. */
   boolean wish(long n, Deed deed, String what, Try once) {
     int number = WISHES.getAndIncrement();
     world.journal().write(at -> new Event.Wish(at, number, person.number(), n, deed, what));
@@ -45,7 +48,7 @@ final class Wishing {
           return answer.good();
         }
       } catch (IOException e) {
-        // nobody knows whether it was done
+        // the outcome is unknown; retry
       }
       LockSupport.parkNanos(RETRY_NANOS);
     }

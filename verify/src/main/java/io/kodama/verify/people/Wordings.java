@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Texts of messages that change: each has a number that is found wherever the text, or a piece of
- * it, is left. Any thread.
+ * Generates the texts of edited messages. Each text contains a numbered marker, so that leftovers
+ * of it can be found anywhere. Thread-safe.
  */
 public final class Wordings {
 
@@ -18,7 +18,7 @@ public final class Wordings {
   private final Pattern number = Pattern.compile(mark + "(\\d+)-");
   private final AtomicLong next = new AtomicLong();
 
-  /** What every text of the run holds. */
+  /** Returns the marker that every text of the run contains. */
   public String mark() {
     return mark;
   }
@@ -31,12 +31,12 @@ public final class Wordings {
     return "春 " + mark + wording + "-" + " echo".repeat((int) (wording % 5));
   }
 
-  /** The first number in a text. */
+  /** Returns the first marker number in a text. */
   long in(String text) {
     return all(text).stream().findFirst().orElse(State.NONE);
   }
 
-  /** Every number in a text. */
+  /** Returns all marker numbers in a text. */
   public List<Long> all(String text) {
     List<Long> all = new ArrayList<>();
     Matcher matcher = number.matcher(text);

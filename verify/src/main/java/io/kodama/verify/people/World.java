@@ -13,7 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** What all people of a run share: the log, the numbers of things, and a clock. Any thread. */
+/**
+ * State shared by all simulated users of a run: the event log, the numbering of users, rooms,
+ * connections and messages, and a timer. Thread-safe.
+ */
 public final class World implements AutoCloseable {
 
   private final Journal journal;
@@ -44,17 +47,17 @@ public final class World implements AutoCloseable {
     return connections.getAndIncrement();
   }
 
-  /** The number of the connection that is opened next. */
+  /** Returns the number that the next connection will get. */
   int nextConnection() {
     return connections.get();
   }
 
-  /** A connection has this {@code session_id}. */
+  /** Registers a connection's {@code session_id}. */
   void enter(String session, int connection) {
     sessions.put(session, connection);
   }
 
-  /** The number of a connection; {@link Event#HTTP} for none of this run. */
+  /** Returns a connection's number, or {@link Event#HTTP} if it is not from this run. */
   int connection(@Nullable String session) {
     return session == null ? Event.HTTP : sessions.getOrDefault(session, Event.HTTP);
   }
@@ -70,7 +73,7 @@ public final class World implements AutoCloseable {
     journal.write(at -> new Event.Room(at, room, id, members));
   }
 
-  /** The number of a room; null for one that is not of this run. */
+  /** Returns a room's number, or null if it is not from this run. */
   @Nullable Integer room(String id) {
     return rooms.get(id);
   }
@@ -88,7 +91,7 @@ public final class World implements AutoCloseable {
         Numbers.sum(message.messageType(), message.content()));
   }
 
-  /** Runs something short later; never after the end. */
+  /** Schedules a short task. Does nothing once the run has ended. */
   void later(long millis, Runnable task) {
     if (!timer.isShutdown()) {
       timer.schedule(task, millis, TimeUnit.MILLISECONDS);

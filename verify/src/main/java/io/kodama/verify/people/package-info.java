@@ -1,6 +1,7 @@
 /**
- * People with devices who talk, read, come and go, and write down all that they do and see. They
- * behave as clients should: they repeat what was not acked, ask for what they miss, and come back.
+ * Simulated users and devices that send, read, join and leave, and record everything they do and
+ * see. They behave like correct clients: they resend unacked messages, request missing ones, and
+ * reconnect.
  */
 @NullMarked
 package io.kodama.verify.people;

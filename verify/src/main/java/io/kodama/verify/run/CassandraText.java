@@ -20,18 +20,19 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Every text that is left in Cassandra. What has come into the database since is erased there some
- * moments later, and what lies above the end of a room is no message.
+ * Scans Cassandra for leftover message texts. Messages that have moved back to PostgreSQL are
+ * erased from Cassandra shortly afterwards, and rows beyond a room's last sequence number are not
+ * messages.
  *
- * @param database says where rooms end, and what is still to be erased
- * @param port of a node
+ * @param database provides each room's last sequence number and the pending erasures
+ * @param port the port of one node
  */
 record CassandraText(StoreText database, int port) {
 
   private static final String TABLE = "kodama.messages";
   private static final Duration TO_ERASE = Duration.ofMinutes(1);
 
-  /** Writes down which wordings stand there. */
+  /** Records which marked texts are in Cassandra. */
   void search(Wordings wordings, Journal journal) throws SQLException, InterruptedException {
     awaitErasures();
     Map<Long, Long> ends = new HashMap<>();
@@ -59,7 +60,7 @@ record CassandraText(StoreText database, int port) {
     journal.write(at -> new Event.Found(at, "Cassandra's " + TABLE, List.copyOf(found)));
   }
 
-  /** What is not erased by then is found. */
+  /** Waits for pending erasures. Anything left after the timeout is reported by the scan. */
   private void awaitErasures() throws SQLException, InterruptedException {
     long deadline = System.nanoTime() + TO_ERASE.toNanos();
     try (Connection connection = database.connect();

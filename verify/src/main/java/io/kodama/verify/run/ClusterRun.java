@@ -27,9 +27,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A real cluster: three RabbitMQ nodes, two gateways, two workers, two API servers, Redis,
- * PostgreSQL and Nginx, and Cassandra if asked for, with networks of ours between servers and
- * services and before some clients.
+ * A run against a real cluster: three RabbitMQ nodes, two gateways, two workers, two API servers,
+ * Redis, PostgreSQL, Nginx and optionally Cassandra. Fault-injecting proxies sit between the
+ * servers and the services, and in front of some clients.
  */
 public final class ClusterRun {
 
@@ -46,7 +46,7 @@ public final class ClusterRun {
   }
 
   /**
-   * @param folder for the data of all parts
+   * @param folder the data directory for all components
    */
   public Result run(Path folder) throws IOException, InterruptedException {
     Optional<FakeClock> clock =
@@ -72,7 +72,9 @@ public final class ClusterRun {
       Interrupted hook =
           Interrupted.then(
               () -> {
-                cluster.parts().forEach(Part::retire); // a fault's own thread may be at it
+                cluster
+                    .parts()
+                    .forEach(Part::retire); // a fault's thread may still be acting on a component
                 cluster.down();
                 disk.ifPresent(SmallDisk::close);
               });
@@ -90,7 +92,7 @@ public final class ClusterRun {
     return new StoreText(postgres.jdbcUrl(), postgres.user(), "");
   }
 
-  /** All nodes have the same. */
+  /** Scans only one node, because all nodes hold the same data. */
   private static List<CassandraText> elsewhere(LocalCluster cluster, StoreText store) {
     return cluster.parts().stream()
         .flatMap(part -> part instanceof CassandraNode node ? Stream.of(node) : Stream.empty())

@@ -8,9 +8,10 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
- * Where the servers of one run have their data, which go with it; what they have logged is kept.
+ * A temporary data directory for the servers of one run. Closing it saves the server logs and
+ * deletes the rest.
  *
- * @param logs where the logs are kept
+ * @param logs the directory to save the logs to
  */
 public record DataFolder(Path path, Path logs) implements AutoCloseable {
 

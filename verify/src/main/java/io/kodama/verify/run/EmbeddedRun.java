@@ -17,10 +17,13 @@ import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** The plain server, all in one process, killed at random moments and started again each time. */
+/**
+ * A run against the single-process server, which is repeatedly killed at random times and
+ * restarted.
+ */
 public final class EmbeddedRun {
 
-  /** A kill every so many seconds: 100 in ten minutes. */
+  /** One kill per this many seconds of the planned duration: 100 in ten minutes. */
   private static final int SECONDS_A_KILL = 6;
 
   private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -34,7 +37,7 @@ public final class EmbeddedRun {
   }
 
   /**
-   * @param folder for the server's data
+   * @param folder the server's data directory
    */
   public Result run(Path folder) throws IOException, InterruptedException {
     String key = Settings.newKey();

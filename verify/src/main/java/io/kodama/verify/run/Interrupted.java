@@ -1,6 +1,9 @@
 package io.kodama.verify.run;
 
-/** What is cleaned up when somebody interrupts the run, so that no process and no mount is left. */
+/**
+ * A shutdown hook that cleans up when the run is interrupted, so that no process or mount is left
+ * behind.
+ */
 final class Interrupted {
 
   private final Thread hook;
@@ -15,7 +18,10 @@ final class Interrupted {
     return new Interrupted(hook);
   }
 
-  /** It ended by itself, and all is stopped: until then somebody may still interrupt it. */
+  /**
+   * Removes the hook. Call only after everything has stopped, because the run can be interrupted
+   * until then.
+   */
   void forget() {
     Runtime.getRuntime().removeShutdownHook(hook);
   }

@@ -6,14 +6,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a run is to be.
+ * The configuration of a run.
  *
- * @param seconds for how long people talk and trouble comes
- * @param rate messages a second
+ * @param seconds how long to generate load and inject faults
+ * @param rate messages per second
  * @param users at least 8
- * @param cassandraNodes 1 or 3; 0 where PostgreSQL keeps all messages
- * @param faults the kinds that may come
- * @param out where logs and results go
+ * @param cassandraNodes 1 or 3; 0 if PostgreSQL stores all messages
+ * @param faults the kinds of fault to inject
+ * @param out the directory for logs and results
  */
 public record Plan(
     ServerProgram program,

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The result as files: {@code verdicts.txt} with the evidence, and {@code reliability.md}, whose
- * words stand in a template and whose tables come from the run.
+ * Writes the result files: {@code verdicts.txt} with the evidence, and {@code reliability.md},
+ * which is a template filled with the run's tables.
  */
 final class Report {
 

@@ -5,14 +5,14 @@ import io.kodama.verify.fault.Outcome;
 import java.util.List;
 
 /**
- * What a run showed.
+ * The result of a run.
  *
- * @param sent messages that people made
- * @param stored messages in the history at the end
- * @param heldBack messages that were due and not said, because too much was unanswered
- * @param lines of the log
- * @param seconds people talked
- * @param problems why the run itself is not worth much; empty as a rule
+ * @param sent the number of messages that users created
+ * @param stored the number of messages in the final history
+ * @param heldBack the number of messages skipped because too many were unacked
+ * @param lines the number of lines in the event log
+ * @param seconds how long load was generated
+ * @param problems reasons why the run itself is invalid; normally empty
  */
 public record Result(
     long sent,
@@ -28,7 +28,7 @@ public record Result(
     return problems.isEmpty() && verdicts.stream().allMatch(Verdict::held);
   }
 
-  /** One line of totals. */
+  /** Returns a one-line summary. */
   public String line(long seed) {
     long broken = verdicts.stream().filter(verdict -> !verdict.held()).count();
     long done = outcomes.stream().filter(Outcome::done).count();

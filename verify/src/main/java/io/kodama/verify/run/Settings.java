@@ -5,8 +5,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Settings of a server under test. Only limits on what one client may do are raised: a few clients
- * stand for many. Nothing that a promise rests on is touched.
+ * The settings of the server under test. Only per-client limits are raised, because a few clients
+ * simulate many. No setting that a guarantee depends on is changed.
  */
 final class Settings {
 
@@ -15,11 +15,11 @@ final class Settings {
           "limits.messages-per-second", "1000000",
           "limits.messages-burst", "1000000",
           "limits.signals-per-second", "1000000",
-          // Nobody takes a backup, and the end of a run does not wait for an hour.
+          // No backup is taken, and the final check should not wait an hour.
           "files.removed-ttl", "5s",
-          // Where there is one: faults meet messages on their way there and back.
+          // With Cassandra, makes faults hit messages during tier migration in both directions.
           "cassandra.move-after", "1s",
-          // More than workers, so that faults move them from one to another.
+          // More partitions than workers, so that faults cause rebalancing.
           "ingest.partitions", "8");
 
   private Settings() {}

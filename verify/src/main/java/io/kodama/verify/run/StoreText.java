@@ -20,17 +20,17 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Every text that is left in the tables of the store, whichever they are. */
+/** Scans all PostgreSQL tables for leftover message texts. */
 record StoreText(String jdbcUrl, String user, String password) {
 
   private static final String TABLES =
       "SELECT format('%I.%I', schemaname, tablename) FROM pg_tables"
           + " WHERE schemaname NOT IN ('pg_catalog', 'information_schema') ORDER BY 1";
 
-  /** Bytes are written as {@code \x…} in a row's text. */
+  /** Binary values appear as {@code \x…} in a row's text form. */
   private static final Pattern BYTES = Pattern.compile("\\\\x((?:[0-9a-f]{2})+)");
 
-  /** That of a plain server, which has to run. */
+  /** Returns a scanner for the database of a single-process server, which must be running. */
   static StoreText of(Path dataFolder) throws IOException {
     Path postgres = dataFolder.resolve("postgres");
     String port = Files.readAllLines(postgres.resolve("data").resolve("postmaster.pid")).get(3);
@@ -44,7 +44,7 @@ record StoreText(String jdbcUrl, String user, String password) {
     return DriverManager.getConnection(jdbcUrl, user, password);
   }
 
-  /** Writes down which wordings stand in which table. */
+  /** Records which marked texts are in which table. */
   void search(Wordings wordings, Journal journal) throws SQLException {
     try (Connection database = connect()) {
       List<String> tables = new ArrayList<>();
@@ -90,7 +90,7 @@ record StoreText(String jdbcUrl, String user, String password) {
     return found;
   }
 
-  /** Without the password. */
+  /** Omits the password. */
   @Override
   public String toString() {
     return "StoreText[" + jdbcUrl + "]";

@@ -18,13 +18,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Files as they lie in a folder, and the rows that say what they are.
+ * Inspects the files in a storage directory and their database rows.
  *
- * @param folder the servers' {@code files.dir}, or that of the store's bucket
+ * @param folder the servers' {@code files.dir}, or the directory of the object store's bucket
  */
 record StoredFiles(StoreText store, Path folder) implements Remains {
 
-  /** Files have ids for names, and previews have more; a store has no folders in its bucket. */
+  /**
+   * Files are named by their ID, and thumbnails have longer names. An object store's bucket has no
+   * subdirectories.
+   */
   private static final Pattern FILE = Pattern.compile("(?:[0-9a-f]{2}/)?(\\d+)");
 
   @Override

@@ -36,8 +36,8 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 
 /**
- * People on a server, from the first connection to the verdicts. One thread calls; whoever makes
- * trouble does so between {@link #begin} and {@link #end}.
+ * Drives all workloads against a server, from the first connection to the verdicts. Not
+ * thread-safe. The caller injects faults between {@link #begin} and {@link #end}.
  */
 final class Trial implements AutoCloseable {
 
@@ -103,7 +103,9 @@ final class Trial implements AutoCloseable {
     return world;
   }
 
-  /** Returns when messages flow everywhere. */
+  /**
+   * Connects all devices, waits until messages flow on every endpoint, and starts the workloads.
+   */
   void begin() throws InterruptedException {
     people.forEach(Device::start);
     canaries.start();
@@ -121,10 +123,10 @@ final class Trial implements AutoCloseable {
   }
 
   /**
-   * Lets everybody come to rest, reads the history, and checks.
+   * Stops the workloads, waits for the system to settle, reads the history, and checks it.
    *
-   * @param kept where files lie; its store is searched for what should be gone
-   * @param elsewhere where else that is searched for
+   * @param kept the file storage; its database is scanned for deleted texts
+   * @param elsewhere additional stores to scan for deleted texts
    */
   Result end(List<Outcome> outcomes, StoredFiles kept, List<CassandraText> elsewhere)
       throws InterruptedException {

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code verify …} of the command line. */
+/** The {@code verify} command. */
 @Command(
     name = "verify",
     description = {
@@ -126,7 +126,7 @@ public final class VerifyCommand implements Callable<Integer> {
         out);
   }
 
-  /** Of Cassandra. */
+  /** Returns the number of Cassandra nodes. */
   private int nodes() {
     Integer asked = cassandraNodes;
     if (asked == null) {

@@ -1,4 +1,4 @@
-/** Whole runs: a server is started, people talk, trouble comes, and everything is checked. */
+/** Complete runs: start a server, generate load, inject faults, and check the guarantees. */
 @NullMarked
 package io.kodama.verify.run;
 

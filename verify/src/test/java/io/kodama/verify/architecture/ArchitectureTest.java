@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Which package may use which of Kodama's: a table without cycles. Above all, who judges knows
- * nothing but what was written down.
+ * Enforces an acyclic table of allowed package dependencies. In particular, the checker may depend
+ * only on the recorded history.
  */
 @Tag("system")
 class ArchitectureTest {
@@ -51,7 +51,9 @@ class ArchitectureTest {
                 .check(CLASSES));
   }
 
-  /** The last part of a package's name; {@code client} for all of the Java client's. */
+  /**
+   * Returns the last segment of the package name, or {@code client} for all Java client packages.
+   */
   private static String name(JavaClass type) {
     String name = type.getPackageName();
     return name.startsWith("io.kodama.client")

@@ -1,4 +1,4 @@
-/** Rules about the code of this tool. */
+/** Architecture rules for the verification tool. */
 @NullMarked
 package io.kodama.verify.architecture;
 

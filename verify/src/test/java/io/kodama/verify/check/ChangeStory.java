@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A made-up room whose messages change, in which every promise holds; a part of {@link Story}. */
+/** Generates a room with message changes in which every guarantee holds. Part of {@link Story}. */
 final class ChangeStory {
 
   private static final int USERS = 3;

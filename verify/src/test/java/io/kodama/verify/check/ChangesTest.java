@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What goes wrong with messages that change is found, and nothing else is. */
+/** Checks that each violation involving message changes is detected, with no false positives. */
 @Tag("system")
 class ChangesTest {
 
@@ -24,7 +24,7 @@ class ChangesTest {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   private @interface EachStory {}
 
-  /** The first message is never deleted; its last change is a reaction. */
+  /** The first message is never deleted, and its last change is a reaction. */
   private static final int KEPT = 0;
 
   private static void changeCopies(

@@ -12,13 +12,16 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Each kind of violation, planted into many histories, is found, and nothing else is. */
+/**
+ * Injects each kind of violation into many histories and checks that it is detected, with no false
+ * positives.
+ */
 @Tag("system")
 class CheckerTest {
 
   private static final int TRIES = 60;
 
-  /** Tries a property with many histories; a failure names the seed of the one that broke it. */
+  /** Tests a property against many generated histories. A failure reports the seed. */
   private static void each(LongConsumer property) {
     for (long seed = 0; seed < TRIES; seed++) {
       try {
@@ -40,7 +43,7 @@ class CheckerTest {
     return (Event.Received) event;
   }
 
-  /** Somebody says something new that is stored and delivered to all. */
+  /** Sends a new message, stores it, and delivers it to all members. */
   private static Row say(Story story, int room, int user) {
     long n = story.nextMessage();
     story.events.add(new Event.Send(story.tick(), story.connOf(user), user, room, n, (int) n * 7));
@@ -61,7 +64,7 @@ class CheckerTest {
         });
   }
 
-  // --- acked is kept
+  // --- durability
 
   @Test
   void shouldFindAnAckedMessageThatIsNotInTheHistory() {
@@ -97,7 +100,7 @@ class CheckerTest {
         });
   }
 
-  // --- once
+  // --- exactly once
 
   @Test
   void shouldFindAMessageThatIsInTheHistoryTwice() {
@@ -140,7 +143,7 @@ class CheckerTest {
         });
   }
 
-  // --- one order
+  // --- total order
 
   @Test
   void shouldFindAPlaceThatIsEmpty() {
@@ -201,7 +204,7 @@ class CheckerTest {
         });
   }
 
-  // --- no hole
+  // --- no gaps in the live stream
 
   @Test
   void shouldFindAHoleInTheLiveStreamThatAPageFilled() {
@@ -413,7 +416,7 @@ class CheckerTest {
         });
   }
 
-  // --- everybody has everything
+  // --- complete delivery
 
   @Test
   void shouldFindAConnectedDeviceThatLacksAMessage() {
@@ -441,7 +444,7 @@ class CheckerTest {
         });
   }
 
-  // --- never silence
+  // --- every request gets a response
 
   @Test
   void shouldFindASendThatWasNeverAnswered() {

@@ -9,12 +9,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A made-up room that people send files to, in which every promise holds; a part of a Story. */
+/** Generates a room with file uploads in which every guarantee holds. Part of {@code Story}. */
 final class FileStory {
 
   static final int ROOM = 50;
 
-  /** Its members; the last one comes and goes. */
+  /** The room's members. The last one is removed and added back. */
   static final List<Integer> MEMBERS = List.of(20, 21, 22);
 
   static final int STRANGER = 23;
@@ -29,7 +29,7 @@ final class FileStory {
 
   static final int DELETED_FILE = 1;
 
-  /** One that was sent and never had a message until the end. */
+  /** A file that stays unattached until the end of the run. */
   static final int WAITING_FILE = 2;
 
   private static final int GUEST = 22;
@@ -38,7 +38,7 @@ final class FileStory {
   private final List<Event> events = new ArrayList<>();
   private final SplittableRandom random;
 
-  /** The files of the messages that stand. */
+  /** The files of the undeleted messages. */
   private final TreeMap<Long, List<Integer>> standing = new TreeMap<>();
 
   private final List<Long> deleted = new ArrayList<>();

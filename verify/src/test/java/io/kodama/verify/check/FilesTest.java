@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What goes wrong with files is found, and nothing else is. */
+/** Checks that each violation involving files is detected, with no false positives. */
 @Tag("system")
 class FilesTest {
 
@@ -39,7 +39,7 @@ class FilesTest {
     story.events.replaceAll(event -> event instanceof Event.Stands one ? change.apply(one) : event);
   }
 
-  // --- files are kept
+  // --- file durability
 
   @EachStory
   void shouldFindAFileWhoseBytesAreOthers(long seed) {
@@ -61,7 +61,7 @@ class FilesTest {
     assertThat(story.broken()).containsExactly("Files are kept");
   }
 
-  /** A row without bytes: a message can name it, and nobody can read it. */
+  /** A database row without content: a message can reference it, but it cannot be downloaded. */
   @EachStory
   void shouldFindWhatAnUploadWithoutAnAnswerHasLeftHalfDone(long seed) {
     Story story = Story.of(seed);
@@ -95,7 +95,7 @@ class FilesTest {
     assertThat(story.broken()).isEmpty();
   }
 
-  // --- messages have their files
+  // --- attachments
 
   @EachStory
   void shouldFindAMessageThatLacksAFile(long seed) {
@@ -152,7 +152,9 @@ class FilesTest {
     assertThat(story.broken()).containsExactly("Messages have their files");
   }
 
-  /** The first try waits in the log, the second finds a file taken back. */
+  /**
+   * The first attempt is queued in the ingest log, and the retry finds that one file was deleted.
+   */
   @EachStory
   void shouldNotMindAFileThatAMessageMayHaveWhichWasRefusedWhenRepeated(long seed) {
     Story story = Story.of(seed);
@@ -174,7 +176,7 @@ class FilesTest {
         new Event.Granted(story.tick(), number, answer.startsWith("2"), tries, answer));
   }
 
-  // --- files go with their message
+  // --- file deletion
 
   @EachStory
   void shouldFindAFileThatOutlivesItsMessage(long seed) {
@@ -200,7 +202,7 @@ class FilesTest {
     assertThat(story.broken()).containsExactly("Files go with their message");
   }
 
-  // --- files stay in their room
+  // --- file access control
 
   @EachStory
   void shouldFindAStrangerWhoReadsAFile(long seed) {

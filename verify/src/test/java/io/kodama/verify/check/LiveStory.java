@@ -8,39 +8,42 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 
-/** A made-up room with live events, in which every promise holds; a part of a Story. */
+/** Generates a room with live events in which every guarantee holds. Part of {@code Story}. */
 final class LiveStory {
 
   static final int ROOM = 60;
 
-  /** Its members; the last one comes and goes. */
+  /** The room's members. The last one is removed and added back. */
   static final List<Integer> MEMBERS = List.of(30, 31, 32);
 
   static final int GUEST = 32;
 
-  /** The connections of the members in the end, one each. */
+  /** The members' final connections, one each. */
   static final int FIRST = 5_000;
 
   static final int SECOND = 5_001;
   static final int GUESTS = 5_002;
 
-  /** A connection of the second member that came when all was said. */
+  /** A connection of the second member that opened after the last event. */
   static final int LATE = 5_003;
 
-  /** What the room keeps of it, and until the first connection ends. */
+  /**
+   * The retained values: the room retains the first, and the second lasts until the first
+   * connection closes.
+   */
   static final String PRICE = "price";
 
   static final String CURSOR = "cursor";
 
-  /** The numbers of both in the end. */
+  /** The final event numbers of both values. */
   static final long NEWEST_PRICE = 9_000;
 
   static final long NEWEST_CURSOR = 9_001;
 
-  /** Of what passed by last. */
+  /** The number of the last transient event. */
   static final long NEWEST_HEART = 9_002;
 
-  /** A value of the room. */
+  /** A retained value. */
   private record Kept(long n, String name, int owner) {}
 
   private final List<Event> events = new ArrayList<>();
@@ -131,14 +134,14 @@ final class LiveStory {
     events.add(new Event.Changed(now++, changes++, true, "204"));
   }
 
-  /** Redis is emptied: those who come know nothing of what was. */
+  /** Simulates a Redis flush: later subscribers receive none of the earlier values. */
   private void loseAll() {
     events.add(new Event.Fault(now++, "redis-flush", "redis", true));
     kept.clear();
     events.add(new Event.Fault(now++, "redis-flush", "redis", false));
   }
 
-  /** The line of an event that a connection heard, counted from 0. */
+  /** Returns the zero-based index at which a connection received an event. */
   static int heard(Story story, int conn, long n) {
     for (int i = story.events.size() - 1; i >= 0; i--) {
       if (Objects.requireNonNull(story.events.get(i)) instanceof Event.Heard heard

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What goes wrong with live events is found, and nothing else is. */
+/** Checks that each violation involving live events is detected, with no false positives. */
 @Tag("system")
 class LiveTest {
 
@@ -50,7 +50,7 @@ class LiveTest {
     story.events.add(new Event.Watch(story.tick(), conn, List.of(LiveStory.ROOM)));
   }
 
-  // --- in order
+  // --- ordering
 
   @EachStory
   void shouldFindAnEventThatCameAgain(long seed) {
@@ -106,7 +106,7 @@ class LiveTest {
     assertThat(story.broken()).isEmpty();
   }
 
-  // --- the newest value
+  // --- latest value
 
   @EachStory
   void shouldFindAWatcherWhoMissedTheNewestValue(long seed) {
@@ -196,7 +196,7 @@ class LiveTest {
     assertThat(story.broken()).isEmpty();
   }
 
-  // --- after leaving
+  // --- after removal
 
   private static void removeGuest(Story story) {
     story.events.add(new Event.Change(story.tick(), 4_000, false, LiveStory.ROOM, LiveStory.GUEST));

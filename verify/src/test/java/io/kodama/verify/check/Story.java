@@ -15,13 +15,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A made-up run in which every promise holds: people with two devices each talk in rooms, lose
- * connections, are refused and repeat, page through histories, and one of them comes and goes. The
- * same seed tells the same story. Tests then change a detail.
+ * A generated run in which every guarantee holds. Users with two devices each send messages, lose
+ * connections, retry after rejections and page through history, and one user is removed and added
+ * back. Deterministic for a given seed. Tests then modify one detail.
  */
 final class Story {
 
-  /** Everybody's room, the guest's, a pair's, and one whose only member has no device. */
+  /**
+   * The rooms: one with all users, the guest's room, a direct room, and one whose only member has
+   * no device.
+   */
   static final int ALL = 0;
 
   static final int WITH_GUEST = 1;
@@ -30,7 +33,7 @@ final class Story {
 
   static final int GUEST = 2;
 
-  /** Is in no room but {@link #ALL}. */
+  /** A member of {@link #ALL} only. */
   static final int LONER = 3;
 
   static final int WITHOUT_DEVICE = 5;
@@ -40,7 +43,7 @@ final class Story {
 
   private static final int PAGE = 4;
 
-  /** A connection, and up to where each room was delivered on it. */
+  /** A connection and its delivery position in each room. */
   private static final class Conn {
     final int number;
     final int user;
@@ -148,7 +151,7 @@ final class Story {
     return List.copyOf(conns.values()).get(random.nextInt(conns.size()));
   }
 
-  // --- what people do
+  // --- user actions
 
   private void connect(int user, String device) {
     Conn conn = new Conn(connections++, user, device);
@@ -231,7 +234,7 @@ final class Story {
     }
   }
 
-  // --- the guest
+  // --- guest membership
 
   void remove() {
     int number = changes++;
@@ -258,7 +261,7 @@ final class Story {
     events.add(new Event.Changed(tick(), number, true, "204"));
   }
 
-  // --- what the tests ask
+  // --- test helpers
 
   private List<Integer> roomsOf(int user) {
     return IntStream.range(0, MEMBERS.size())
@@ -284,7 +287,7 @@ final class Story {
     return messages++;
   }
 
-  /** Puts a message into the history, as the worker does. */
+  /** Appends a message to the history, as the worker does. */
   Row store(int room, int user, long n) {
     Row row =
         new Row(lastSeq(room) + 1, user, n, 1000 + 10L * room + 100 * lastSeq(room), (int) n * 7);
@@ -292,7 +295,7 @@ final class Story {
     return row;
   }
 
-  /** Everybody who is in a room gets what they do not have. */
+  /** Delivers all outstanding messages to all members. */
   void deliverAll() {
     for (Conn conn : conns.values()) {
       for (int room : List.copyOf(conn.live.keySet())) {
@@ -301,7 +304,7 @@ final class Story {
     }
   }
 
-  /** The same message, seen by everybody and stored as another. */
+  /** Replaces a message in the history, in all deliveries and in all pages. */
   void replace(int room, Row old, Row other) {
     rows(room).replaceAll(row -> row.equals(old) ? other : row);
     events.replaceAll(
@@ -334,7 +337,7 @@ final class Story {
         });
   }
 
-  /** The names of the promises that the checker says were broken. */
+  /** Returns the names of the guarantees that the checker reports as violated. */
   List<String> broken() {
     return verdicts().stream()
         .filter(verdict -> !verdict.held())

@@ -1,4 +1,4 @@
-/** Histories with and without violations, and what the checker says of them. */
+/** Tests of the checker against histories with and without violations. */
 @NullMarked
 package io.kodama.verify.check;
 

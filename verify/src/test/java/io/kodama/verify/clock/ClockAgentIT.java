@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A JVM whose clock is set wrong and right again while it runs. */
+/** Shifts and restores the clock of a running JVM. */
 @Tag("system")
 class ClockAgentIT {
 

@@ -5,7 +5,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** Prints what the clocks of its JVM say, in milliseconds, for each byte that it reads. */
+/** Prints the JVM's clocks, in milliseconds, for each byte read from standard input. */
 final class TellTime {
 
   private TellTime() {}

@@ -1,4 +1,4 @@
-/** The agent in a JVM of its own. */
+/** Tests of the clock agent in a separate JVM. */
 @NullMarked
 package io.kodama.verify.clock;
 

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whatever may be wrong with a history is found. */
+/** Checks that every kind of defect in a history is detected. */
 @Tag("system")
 class TranscriptTest {
 

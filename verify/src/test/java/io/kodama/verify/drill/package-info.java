@@ -1,4 +1,4 @@
-/** The disaster drill. */
+/** Tests of the disaster recovery drill. */
 @NullMarked
 package io.kodama.verify.drill;
 

@@ -1,4 +1,4 @@
-/** Schedules. */
+/** Tests of fault schedules and outcomes. */
 @NullMarked
 package io.kodama.verify.fault;
 

@@ -1,4 +1,4 @@
-/** Logs on disk. */
+/** Tests of the event log files. */
 @NullMarked
 package io.kodama.verify.history;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A network between a client and a server that says everything back. */
+/** Tests the fault-injecting proxy between a client and an echo server. */
 @Tag("system")
 class ProxyIT {
 

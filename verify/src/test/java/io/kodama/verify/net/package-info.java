@@ -1,4 +1,4 @@
-/** Networks. */
+/** Tests of network fault injection. */
 @NullMarked
 package io.kodama.verify.net;
 

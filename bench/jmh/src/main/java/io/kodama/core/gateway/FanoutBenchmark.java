@@ -34,9 +34,11 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * A gateway's way of one committed message, from the hint to the bytes of a WebSocket frame for
- * each member of the room: put in order, encoded once, handed to the event loop, into every outbox
- * and out of it again. What the kernel does with the bytes is not in it.
+ * Measures gateway fan-out of one committed message, from the delivery hint to the WebSocket frame
+ * bytes for each room member.
+ *
+ * <p>Covers ordering, encoding once, the hand-off to the event loop, and writing through every
+ * outbox. Kernel time is excluded.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -62,7 +64,7 @@ public class FanoutBenchmark {
           100_000,
           Duration.ofSeconds(1));
 
-  /** Connections of the room on this gateway. */
+  /** Number of connections subscribed to the room on this gateway. */
   @Param({"2", "1000"})
   public int members;
 
@@ -73,7 +75,7 @@ public class FanoutBenchmark {
   private RoomFeeds feeds = feeds();
   private long seq;
 
-  /** The socket's end: takes the frame and lets go of its memory. */
+  /** Replaces the socket: releases each frame that is written. */
   private static final class Sink extends ChannelOutboundHandlerAdapter {
     @Override
     public void write(ChannelHandlerContext context, Object frame, ChannelPromise promise) {
@@ -84,12 +86,12 @@ public class FanoutBenchmark {
     public void flush(ChannelHandlerContext context) {}
   }
 
-  @SuppressWarnings("NullAway") // nothing is missing, so the stores are never asked
+  @SuppressWarnings("NullAway") // there are no gaps, so the stores are never queried
   private RoomFeeds feeds() {
     return new RoomFeeds(delivery, null, null, Runnable::run, metrics);
   }
 
-  @SuppressWarnings("NullAway") // nobody joins, sends or reads history here
+  @SuppressWarnings("NullAway") // the benchmark does not join, send or read history
   private Handlers handlers(Connections connections) {
     return new Handlers(
         CONFIG,

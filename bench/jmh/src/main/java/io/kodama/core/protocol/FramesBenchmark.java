@@ -21,7 +21,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The frames that pass by the ten thousand: one client's {@code send} in, its ack and copies out.
+ * Measures the hot-path frames: parsing a {@code send}, and encoding its ack and message frames.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -33,7 +33,7 @@ public class FramesBenchmark {
 
   private static final UUID CLIENT_ID = UUID.fromString("018f6b2e-7c1a-4b7e-9b3c-2f1e5d4c3b2a");
 
-  /** Characters of the message. */
+  /** Message length in characters. */
   @Param({"100", "2000"})
   public int chars;
 

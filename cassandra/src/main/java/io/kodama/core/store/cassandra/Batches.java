@@ -11,11 +11,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Puts writes together, best those to the same partition: the nodes then do one thing instead of
- * many, all of it or nothing. Such batches need no log, as whoever hears of no success writes them
- * again, and are never larger than a node likes to copy.
+ * Groups writes into batches, ideally by partition, which a node applies as one atomic mutation.
+ * Batches are unlogged, because the caller retries on failure, and are limited in size.
  *
- * @param <P> names what goes together
+ * @param <P> the grouping key
  */
 final class Batches<P> {
 
@@ -40,7 +39,7 @@ final class Batches<P> {
   private final Map<P, List<Batch>> batches = new LinkedHashMap<>();
 
   /**
-   * @param characters of text in it, about
+   * @param characters the approximate text size of the write
    */
   void add(P part, BoundStatement write, int characters) {
     List<Batch> its = batches.computeIfAbsent(part, _ -> new ArrayList<>());

@@ -31,15 +31,16 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Messages in three tables of a keyspace, which {@code cql/messages.cql} describes. */
+/** Stores messages in three Cassandra tables, defined in {@code cql/messages.cql}. */
 final class CassandraRemoteMessageStore implements RemoteMessageService.Reached {
 
-  /** Of values that a statement names: ScyllaDB takes no more by default. */
+  /** Maximum values in an IN clause. This is ScyllaDB's default limit. */
   private static final int MOST_VALUES = 100;
 
   /**
-   * As many bytes of one room go to the nodes in one request, though they are for two partitions: a
-   * request costs more than what it carries. Nodes warn of more than 5 KiB in such a one.
+   * Up to this many bytes of one room are written in one batch even though they span two
+   * partitions, because a request costs more than its payload. Nodes warn about multi-partition
+   * batches above 5 KiB.
    */
   private static final int LITTLE = 4_000;
 
@@ -81,7 +82,7 @@ final class CassandraRemoteMessageStore implements RemoteMessageService.Reached 
     requests.all(writes.statements());
   }
 
-  /** In bytes, of all that is written for it, about; one with details counts as much. */
+  /** Estimates the bytes written for a message. A message with details counts as large. */
   private static int size(Message message) {
     return SIZE_WITHOUT_TEXT
         + (message.isPlain() ? message.content().getBytes(StandardCharsets.UTF_8).length : LITTLE);
@@ -118,7 +119,10 @@ final class CassandraRemoteMessageStore implements RemoteMessageService.Reached 
     return requests.all(questions).stream().filter(Statements::isMessage);
   }
 
-  /** Places that follow each other are cheaper to read as a run. */
+  /**
+   * Returns the queries for the given positions. Consecutive positions are cheaper to read as a
+   * range.
+   */
   private List<? extends Statement<?>> questions(Part part, List<Long> seqs) {
     long first = Collections.min(seqs);
     long last = Collections.max(seqs);
@@ -157,7 +161,7 @@ final class CassandraRemoteMessageStore implements RemoteMessageService.Reached 
     return at(places).stream().filter(message -> wanted.contains(MessageKey.of(message))).toList();
   }
 
-  /** Where messages of a room may stand that have these ids. */
+  /** Returns the queries that find candidate positions for client ID hashes in a room. */
   private List<Statement<?>> whereabouts(RoomId room, List<Long> ids, long end) {
     return Partitions.spansUpTo(end)
         .mapToObj(span -> new Span(room, span))

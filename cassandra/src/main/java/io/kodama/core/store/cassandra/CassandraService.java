@@ -14,13 +14,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Opens a session with the nodes that the configuration names. */
+/** Connects to the configured Cassandra nodes. */
 public final class CassandraService implements RemoteMessageService {
 
-  /** Of one attempt; a node that has died without a word costs no more. */
+  /** Timeout of one attempt, which bounds the delay caused by an unresponsive node. */
   private static final Duration ATTEMPT = Duration.ofSeconds(3);
 
-  /** After this long another node is asked too, and the first answer counts. */
+  /** Delay before a speculative execution on another node. The first response is used. */
   private static final Duration HESITATION = Duration.ofMillis(750);
 
   private static final Duration HEARTBEAT = Duration.ofSeconds(5);
@@ -90,9 +90,9 @@ public final class CassandraService implements RemoteMessageService {
             .withDuration(DefaultDriverOption.HEARTBEAT_TIMEOUT, ATTEMPT)
             .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, Duration.ofMillis(250))
             .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, LONGEST_ABSENCE)
-            // Whoever asks says that it is away; the driver would say so every second.
+            // Callers report the outage. The driver would log it every second.
             .withBoolean(DefaultDriverOption.CONNECTION_WARN_INIT_ERROR, false)
-            // Whoever closes it asks nothing more: its threads need not wait for that.
+            // No requests follow close(), so the driver's threads need no quiet period.
             .withInt(DefaultDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0)
             .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0);
     return (config.datacenter().isPresent()

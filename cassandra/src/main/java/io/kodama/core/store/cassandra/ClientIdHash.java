@@ -6,9 +6,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * What stands for the sender and client id of a message within its room: half the room of both.
- * Senders choose client ids, hence a hash for which nobody finds many that are equal; that some are
- * does no harm, as each is compared with the message.
+ * Hashes the sender and client ID of a message into a key that takes much less space within its
+ * room.
+ *
+ * <p>Senders choose client IDs, so the hash must resist deliberate mass collisions. Occasional
+ * collisions are harmless, because each match is compared with the message.
  */
 final class ClientIdHash {
 

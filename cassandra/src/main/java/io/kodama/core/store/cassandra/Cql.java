@@ -10,8 +10,8 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * The statements of {@code cql/messages.cql} for one keyspace. There each begins with a line {@code
- * -- name: …}; other comments explain, and are not sent.
+ * Loads the statements of {@code cql/messages.cql} for one keyspace. Each statement starts with a
+ * {@code -- name: …} line. Other comments are stripped.
  */
 final class Cql {
 
@@ -22,7 +22,7 @@ final class Cql {
   private final Map<String, String> statements = new HashMap<>();
 
   /**
-   * @param keyspace letters, digits and underscores, as the configuration has it
+   * @param keyspace the configured name: letters, digits and underscores
    */
   Cql(String keyspace) {
     String name = "";
@@ -46,7 +46,7 @@ final class Cql {
   }
 
   /**
-   * @throws IllegalStateException when there is none
+   * @throws IllegalStateException if there is no statement with that name
    */
   String statement(String name) {
     String text = statements.get(name);

@@ -24,9 +24,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a message is besides its text, and who reacted to it, as the JSON object of the column
- * {@code details}. What is null, false or empty is left out, and a plain message has an empty text
- * there. It lies on disks for years: names and positions are never changed, only added.
+ * Encodes a message's metadata and reactions as the JSON object in the {@code details} column.
+ *
+ * <p>Null, false and empty values are omitted, and a plain message is stored as an empty string.
+ * This is a persistent format: names and positions may be added but never changed.
  */
 final class Details {
 
@@ -62,7 +63,7 @@ final class Details {
     return json.toString();
   }
 
-  /** The message with them. */
+  /** Returns the message with the decoded details applied. */
   static Message read(Message text, String details) {
     if (details.isEmpty()) {
       return text;

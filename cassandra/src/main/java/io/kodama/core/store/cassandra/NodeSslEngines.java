@@ -41,10 +41,10 @@ final class NodeSslEngines implements SslEngineFactory {
     return engine;
   }
 
-  /** Empty if the address has no valid name. */
+  /** Returns the reverse DNS name, or an empty list if the address has no valid name. */
   private static List<SNIServerName> reverseName(InetAddress address) {
     try {
-      // On a copy, because the lookup would turn the original into an address with a name.
+      // Use a copy, because the lookup caches the name in the address object.
       String name = InetAddress.getByAddress(address.getAddress()).getHostName();
       return name.equals(address.getHostAddress()) ? List.of() : List.of(new SNIHostName(name));
     } catch (UnknownHostException | IllegalArgumentException e) {

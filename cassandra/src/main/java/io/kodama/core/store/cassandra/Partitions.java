@@ -7,12 +7,12 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * How rooms are divided. Partitions stay below some ten megabytes, as Cassandra likes them: ten
- * thousand messages of a kilobyte, or a million client ids.
+ * Maps room positions to Cassandra partitions. Partitions stay below about 10 MB: 10,000 messages
+ * of 1 KB, or one million client IDs.
  */
 final class Partitions {
 
-  /** Of {@code messages}. */
+  /** A partition of {@code messages}. */
   record Part(RoomId room, long part) {
 
     static Part of(MessagePlace place) {
@@ -20,7 +20,7 @@ final class Partitions {
     }
   }
 
-  /** Of {@code client_ids}. */
+  /** A partition of {@code client_ids}. */
   record Span(RoomId room, long span) {
 
     static Span of(MessagePlace place) {
@@ -28,14 +28,14 @@ final class Partitions {
     }
   }
 
-  /** Of {@code changes}. */
+  /** A partition of {@code changes}. */
   record Revs(RoomId room, long part) {
 
     static Revs of(Message changed) {
       return new Revs(changed.roomId(), partOf(changed.revision().rev()));
     }
 
-    /** Those after one {@code rev} and up to another. */
+    /** Returns the partitions that cover revisions after {@code afterRev} up to {@code toRev}. */
     static Stream<Revs> between(RoomId room, long afterRev, long toRev) {
       return afterRev >= toRev
           ? Stream.empty()
@@ -62,14 +62,14 @@ final class Partitions {
   }
 
   /**
-   * With the one behind the end: what came to no commit may lie there. No write is longer than a
-   * part.
+   * Returns all message partitions that may hold data, including the one after the end, which may
+   * hold uncommitted writes. No write is larger than one partition.
    */
   static LongStream partsEverWritten(long end) {
     return LongStream.rangeClosed(0, partOf(Math.max(1, end)) + 1);
   }
 
-  /** The same. */
+  /** Returns all client ID partitions that may hold data, including uncommitted writes. */
   static LongStream spansEverWritten(long end) {
     return LongStream.rangeClosed(0, spanOf(Math.max(1, end) + SEQS_IN_PART));
   }

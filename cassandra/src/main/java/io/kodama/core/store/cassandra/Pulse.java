@@ -6,14 +6,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Asks every second, on a virtual thread of its own, whether enough nodes answer; readers never
- * wait.
+ * Checks every second, on a virtual thread, whether enough nodes respond. Reading the status never
+ * blocks.
  */
 final class Pulse implements AutoCloseable {
 
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
-  /** An answer counts this long: longer than an attempt may take and the pause after it. */
+  /** How long a successful check stays valid. Longer than one attempt plus the check interval. */
   private static final Duration STALE = Duration.ofSeconds(5);
 
   private final Thread thread;

@@ -12,7 +12,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** A statement and what came of the last attempt at it. One thread asks; any thread answers. */
+/**
+ * A statement and the result of its latest attempt. One thread starts attempts; any thread may
+ * complete them.
+ */
 final class Question {
 
   private final Statement<?> statement;
@@ -23,9 +26,9 @@ final class Question {
   }
 
   /**
-   * Begins an attempt.
+   * Starts an attempt.
    *
-   * @param answered is run when it has ended, however it ends
+   * @param answered runs when the attempt succeeds or fails
    */
   void ask(CqlSession session, Runnable answered) {
     answer = begin(session).thenCompose(page -> withRest(page, new ArrayList<>()));
@@ -47,7 +50,10 @@ final class Question {
         : CompletableFuture.completedFuture(before);
   }
 
-  /** Waits for the end of the attempt; the driver sees to it that there is one. */
+  /**
+   * Waits for the attempt and returns its failure, or null on success. The driver's timeout bounds
+   * the wait.
+   */
   @Nullable Throwable failure() throws InterruptedException {
     try {
       answer.get();
@@ -60,7 +66,7 @@ final class Question {
     }
   }
 
-  /** What was answered, when nothing failed. */
+  /** Returns the rows of a successful attempt. */
   List<Row> rows() {
     return answer.join();
   }

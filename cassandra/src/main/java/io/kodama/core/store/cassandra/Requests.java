@@ -17,12 +17,12 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Asks many things at a time, and again what was not answered, until the time is over. Everything
- * that is asked here may be repeated. Thread-safe; calls block.
+ * Executes statements concurrently and retries failures until the timeout. All statements must be
+ * idempotent. Thread-safe; calls block.
  */
 public final class Requests {
 
-  /** Of this process: enough to keep the nodes busy, too few to bury them. */
+  /** Limit per process: enough to keep the nodes busy without overloading them. */
   private static final int IN_FLIGHT = 256;
 
   private static final Duration FIRST_WAIT = Duration.ofMillis(50);
@@ -41,9 +41,9 @@ public final class Requests {
   }
 
   /**
-   * The rows that all the statements answer, in the order of the statements.
+   * Executes the statements and returns their rows in statement order.
    *
-   * @throws StoreUnavailableException when one is not answered in time, or refused
+   * @throws StoreUnavailableException if a statement times out or is rejected
    */
   List<Row> all(List<? extends Statement<?>> statements) {
     List<Question> questions = new ArrayList<>(statements.size());
@@ -72,7 +72,7 @@ public final class Requests {
     }
   }
 
-  /** Those that may be asked again, after a wait. */
+  /** Waits for the attempts, backs off if any failed, and returns the queries to retry. */
   private List<Question> unanswered(List<Question> questions, long deadline, Backoff backoff)
       throws InterruptedException {
     List<Question> unanswered = new ArrayList<>();
@@ -94,7 +94,10 @@ public final class Requests {
     return unanswered;
   }
 
-  /** Whether it would be refused again: what is asked is at fault, or the session is closed. */
+  /**
+   * Returns whether a retry would fail too, because the statement is invalid or the session is
+   * closed.
+   */
   private static boolean isRefused(Throwable failure) {
     return failure instanceof QueryValidationException || failure instanceof IllegalStateException;
   }

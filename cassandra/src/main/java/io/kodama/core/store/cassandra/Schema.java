@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
-/** The keyspace and its tables. */
+/** Creates the keyspace and its tables. */
 final class Schema {
 
-  /** Of the schema, and of looking at it. */
+  /** Timeout for schema changes and schema metadata queries. */
   static final Duration LONGEST_CHANGE = Duration.ofSeconds(15);
 
   private static final Duration PAUSE = Duration.ofMillis(100);
@@ -29,7 +29,7 @@ final class Schema {
 
   private Schema() {}
 
-  /** Makes what is not there. Servers that start together may all do so. */
+  /** Creates missing schema objects. Safe to run from several servers concurrently. */
   static void make(CqlSession session, Cql cql, CassandraConfig config) {
     Metadata metadata = session.refreshSchema();
     if (metadata.getKeyspace(config.keyspace()).isEmpty()) {
@@ -54,7 +54,10 @@ final class Schema {
     awaitUse(session, cql.statement("answers"));
   }
 
-  /** A node lists a table that another server has just made some moments before it knows it. */
+  /**
+   * Waits until a statement can be prepared. A node may list a newly created table shortly before
+   * it can be used.
+   */
   private static void awaitUse(CqlSession session, String question) {
     long deadline = System.nanoTime() + LONGEST_CHANGE.toNanos();
     boolean isKnown = false;
@@ -71,7 +74,7 @@ final class Schema {
     }
   }
 
-  /** All nodes have to hear of it. */
+  /** Executes a schema change with a longer timeout, because it must reach all nodes. */
   private static void change(CqlSession session, String statement) {
     session.execute(SimpleStatement.newInstance(statement).setTimeout(LONGEST_CHANGE));
   }
@@ -84,7 +87,7 @@ final class Schema {
         .collect(Collectors.joining("", "{'class': 'NetworkTopologyStrategy'", "}"));
   }
 
-  /** A node that is named and does not answer yet counts too. */
+  /** Returns the default replication. Configured nodes count even if they are not up yet. */
   private static Map<String, Integer> usual(Metadata metadata, CassandraConfig config) {
     boolean isAlone = metadata.getNodes().size() == 1 && config.nodes().size() == 1;
     String datacenter =

@@ -8,16 +8,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The current driver session and its prepared statements. A session reconnects only to addresses
- * that it already knows, so it never finds a cluster whose nodes all moved. While the cluster is
- * silent, a virtual thread therefore opens a new session from the configured names and switches to
- * it once a quorum responds. Thread-safe.
+ * Holds the current driver session and its prepared statements. Thread-safe.
+ *
+ * <p>A session reconnects only to addresses that it already knows, so it never finds a cluster
+ * whose nodes have all moved. While the cluster is unresponsive, a virtual thread therefore opens a
+ * new session from the configured names and switches to it once a quorum responds.
  */
 final class Sessions implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
 
-  /** The pause between checks for silence, and between attempts to open a session. */
+  /** The interval between health checks, and between attempts to open a session. */
   private static final Duration PERIOD = Duration.ofSeconds(5);
 
   private record Open(CqlSession session, Statements statements) {}
@@ -64,11 +65,14 @@ final class Sessions implements AutoCloseable {
         }
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // closed
+      Thread.currentThread().interrupt(); // interrupted by close()
     }
   }
 
-  /** Creates no schema: an empty cluster under the same names must not pass for the old one. */
+  /**
+   * Does not create the schema, so that an empty cluster under the same names is not mistaken for
+   * the old one.
+   */
   private void reconnect() {
     CqlSession unused = null;
     try {

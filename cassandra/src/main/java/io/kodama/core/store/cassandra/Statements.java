@@ -19,8 +19,8 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * The statements of {@link Cql} with their values, which stand in the order of the file, and
- * messages out of the rows that they answer.
+ * Prepares and binds the statements of {@link Cql}, and maps result rows to messages. Values are
+ * bound in the order of the CQL file.
  */
 final class Statements {
 
@@ -91,7 +91,7 @@ final class Statements {
     return at.bind(part.room().value(), part.part(), seqs);
   }
 
-  /** Answers {@code seq} only. */
+  /** Returns a query for the positions of the given client ID hashes, without message content. */
   BoundStatement find(Span span, List<Long> ids) {
     return find.bind(span.room().value(), span.span(), ids);
   }
@@ -116,7 +116,10 @@ final class Statements {
     return answers.bind();
   }
 
-  /** Whether a message lies there. An erased place has no type, and may never have had more. */
+  /**
+   * Returns whether the row holds a message. An erased row has an empty type and may have no other
+   * columns.
+   */
   static boolean isMessage(Row row) {
     return !row.isNull("message_id") && !"".equals(row.getString("type"));
   }

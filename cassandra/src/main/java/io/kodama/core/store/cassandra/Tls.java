@@ -13,15 +13,15 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Encrypted connections to nodes that can prove who they are. */
+/** Configures TLS connections to Cassandra nodes, with certificate verification. */
 final class Tls {
 
   private Tls() {}
 
   /**
-   * Empty where connections are not encrypted.
+   * Returns the TLS engine factory, or empty if encryption is disabled.
    *
-   * @throws ConfigException when nobody is named who could vouch for a node
+   * @throws ConfigException if the configured CA certificate cannot be read
    */
   static Optional<SslEngineFactory> of(CassandraConfig config) {
     return config.isEncrypted()

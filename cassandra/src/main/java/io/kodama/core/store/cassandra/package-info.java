@@ -1,10 +1,10 @@
 /**
- * Messages in Cassandra, or in ScyllaDB, which speaks the same: an adapter of {@link
- * io.kodama.store.RemoteMessageStore} that a server loads only when it is told of nodes.
+ * An implementation of {@link io.kodama.store.RemoteMessageStore} for Cassandra and ScyllaDB. The
+ * server loads it only when Cassandra nodes are configured.
  *
- * <p>{@link io.kodama.store.cassandra.CassandraService} opens it; what is said to the nodes stands
- * in {@code cql/messages.cql}; {@link io.kodama.store.cassandra.Requests} says it, many things at a
- * time and again where that helps.
+ * <p>{@link io.kodama.store.cassandra.CassandraService} opens the store. The statements are in
+ * {@code cql/messages.cql}, and {@link io.kodama.store.cassandra.Requests} executes them
+ * concurrently with retries.
  */
 @NullMarked
 package io.kodama.core.store.cassandra;

@@ -64,7 +64,7 @@ class CassandraRemoteMessageStoreIT extends RemoteMessageStoreContractTest {
     assertThat(store.isReady()).isTrue();
   }
 
-  /** Which of two writes stays is nobody's clock's to say. */
+  /** Write conflicts must not be resolved by wall-clock time. */
   @Test
   void shouldWriteNumbersWhereOthersWriteTheTime() {
     RoomId room = new RoomId(7);
@@ -103,7 +103,7 @@ class CassandraRemoteMessageStoreIT extends RemoteMessageStoreContractTest {
     }
   }
 
-  /** Servers of a new installation start together. */
+  /** The servers of a new installation start concurrently. */
   @Test
   void shouldMakeItsTablesOnceWhenManyBegin() throws Exception {
     try (ExecutorService servers = Executors.newFixedThreadPool(4)) {
@@ -124,7 +124,8 @@ class CassandraRemoteMessageStoreIT extends RemoteMessageStoreContractTest {
   }
 
   /**
-   * By the node's own account, in a room where all was edited, then deleted, and half of it erased.
+   * Checks the node's query trace in a room whose messages were all edited, then deleted, and half
+   * erased.
    */
   @Test
   void shouldReadNoMoreThanAPageAndPassNoTombstones() {
@@ -180,7 +181,8 @@ class CassandraRemoteMessageStoreIT extends RemoteMessageStoreContractTest {
         .withConfigLoader(
             DriverConfigLoader.programmaticBuilder()
                 .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, Duration.ofSeconds(20))
-                // A node writes a trace after it has answered; the driver waits 15 ms for that.
+                // A node writes the trace after it responds, and by default the driver waits only
+                // 15 ms.
                 .withInt(DefaultDriverOption.REQUEST_TRACE_ATTEMPTS, 200)
                 .withDuration(DefaultDriverOption.REQUEST_TRACE_INTERVAL, Duration.ofMillis(100))
                 .withBoolean(DefaultDriverOption.METADATA_SCHEMA_ENABLED, false)

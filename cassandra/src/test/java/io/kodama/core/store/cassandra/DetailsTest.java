@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @Tag("system")
 class DetailsTest {
 
-  /** As it lies on people's disks. */
+  /** The persisted format, which must not change. */
   private static final String WRITTEN =
       """
       {"rev":9,"edited":"2026-05-01T12:00:00.123456Z","pinned":"2026-05-01T12:00:01.123Z","quote":1,"thread":2,"in_room":true,"quiet":true,\

@@ -32,7 +32,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What ADR 11 promises of a data centre that is lost, and of a disk that goes back in time. */
+/**
+ * Verifies the guarantees of ADR 11 for the loss of a data center and for a node restored from an
+ * old disk.
+ */
 @Timeout(600)
 @Tag("long")
 @Requires(Program.JAVA17)
@@ -116,7 +119,8 @@ class DisastersIT {
       store.put(1, List.of(first));
       node.kill();
       copy(disk, old);
-      // Without it, so that both others have this for certain; it hears of it when it is back.
+      // Write while the node is down, so that both other replicas have the data. It catches up on
+      // restart.
       store.erase(2, List.of(MessagePlace.of(first)));
       store.put(3, List.of(second));
       node.start();
@@ -136,7 +140,7 @@ class DisastersIT {
     }
   }
 
-  /** The steps of the ADR, for a write that only it and one other node had. */
+  /** Follows the ADR's repair procedure for a write that only this node and one other had. */
   @Test
   void shouldHaveWhatItForgotOnceItIsRepaired(@TempDir Path old) throws Exception {
     nodes = CassandraNode.temporary(folder, 3);
@@ -172,7 +176,7 @@ class DisastersIT {
     }
   }
 
-  /** Its exit status. */
+  /** Runs nodetool and returns its exit status. */
   private static int nodetool(CassandraNode node, int port, String... arguments)
       throws IOException, InterruptedException {
     ProcessHandle process = ProcessHandle.of(node.pid().orElseThrow()).orElseThrow();
@@ -181,7 +185,7 @@ class DisastersIT {
             List.of(
                 process.info().command().orElseThrow(),
                 "@" + node.folder().resolve("java.options"),
-                "-Duser.home=" + node.folder(), // where it notes what it was asked
+                "-Duser.home=" + node.folder(), // nodetool writes its command history here
                 "-cp",
                 System.getProperty(CassandraNode.LIBRARIES) + "/*",
                 "org.apache.cassandra.tools.NodeTool",

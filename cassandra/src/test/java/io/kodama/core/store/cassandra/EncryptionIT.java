@@ -55,7 +55,7 @@ class EncryptionIT {
     reach(own).close();
   }
 
-  /** A certificate of somebody else is none of the node, whoever vouches for it. */
+  /** A certificate for another host must be rejected even if its issuer is trusted. */
   @Test
   void shouldCompareTheNameInTheCertificate() {
     assertThat(Tls.of(TestCassandra.encrypted("tls", "")))

@@ -46,7 +46,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** {@code kodama history}: a move while somebody writes, and a check after a loss. */
+/**
+ * Tests {@code kodama history}: migration during concurrent writes, and the check after data loss.
+ */
 @Timeout(300)
 @Tag("system")
 @Requires(Program.JAVA17)
@@ -97,7 +99,7 @@ class HistoryMoveIT {
       write(stores, 10);
       assertThat(command(0, true, "check")).contains("Every message is there");
 
-      // As an only node has it that returns with an old disk.
+      // Simulates a single node that was restored from an old disk.
       session.execute(
           "DELETE FROM moves.messages WHERE room = ? AND part = 0 AND seq IN (2, 8, 9, 10)",
           room.value());
@@ -127,7 +129,7 @@ class HistoryMoveIT {
       move("cassandra");
       assertThat(command(0, true, "check")).doesNotContain("undone", "missing");
 
-      // A backup from before the edit does not have this line.
+      // A backup taken before the edit would lack this row.
       session.execute("DELETE FROM moves.changes WHERE room = ? AND part = 0", room.value());
 
       assertThat(command(0, true, "check"))
@@ -176,7 +178,7 @@ class HistoryMoveIT {
     return command(0, to.equals("cassandra"), "move", "--to=" + to);
   }
 
-  /** What the command says, which has to end with this status. */
+  /** Runs the command, asserts its exit status and returns its output. */
   private String command(int status, boolean takesNew, String... words) throws Exception {
     Path config =
         Files.writeString(

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What holds while nodes die, hang and come back. */
+/** Tests the store while nodes are killed, paused and restarted. */
 @Timeout(300)
 @Tag("system")
 @Requires(Program.JAVA17)
@@ -96,7 +96,7 @@ class LostNodesIT {
     assertThatThrownBy(() -> store.run(ROOM, 1, 9)).isInstanceOf(StoreUnavailableException.class);
   }
 
-  /** Repeats the write, which is idempotent, when a busy machine trips the short timeout. */
+  /** Retries the write, which is idempotent, if a busy machine trips the short timeout. */
   private static void put(RemoteMessageService.Reached store, long number, Message message) {
     await()
         .ignoreExceptionsInstanceOf(StoreUnavailableException.class)
@@ -143,7 +143,8 @@ class LostNodesIT {
       store.put(2, List.of(second));
       assertThat(store.run(ROOM, 1, 9)).containsExactly(first, second);
 
-      // It has missed the second message, and together with it another one answers.
+      // The restarted node missed the second message and must now form a quorum with one other
+      // node.
       nodes.get(0).start();
       nodes.get(1).pause();
       assertThat(store.find(List.of(MessageKey.of(second)), Map.of(ROOM, 2L)))

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** TLS handshakes in memory with a node at 127.0.0.1, which has a reverse DNS name. */
+/** Runs in-memory TLS handshakes with a node at 127.0.0.1, which has a reverse DNS name. */
 @Tag("system")
 @Requires(Program.JAVA17)
 class NodeSslEnginesIT {

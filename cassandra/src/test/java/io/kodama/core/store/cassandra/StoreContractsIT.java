@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/** The contracts that PostgreSQL passes alone, with the messages in a real Cassandra. */
+/** Runs the store contract tests with messages stored in a real Cassandra node. */
 @Tag("system")
 @Requires(Program.JAVA17)
 class StoreContractsIT {

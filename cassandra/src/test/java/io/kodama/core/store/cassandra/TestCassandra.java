@@ -17,10 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A real Cassandra of one node for the whole run of the JVM, and ways to reach any. */
+/**
+ * Provides a single-node Cassandra shared by all tests in the JVM, and helpers to start and connect
+ * to other nodes.
+ */
 final class TestCassandra {
 
-  /** It takes connections with and without TLS. */
+  /** The shared node, which accepts connections with and without TLS. */
   private static final class Shared {
     static final LocalhostCertificate CERTIFICATE = certificate();
     static final CassandraNode NODE = start(1, encryption()).getFirst();
@@ -30,7 +33,8 @@ final class TestCassandra {
         Path folder = Files.createTempDirectory("kodama-cassandra-tls");
         folder.toFile().deleteOnExit();
         Path file = folder.resolve("node.p12");
-        file.toFile().deleteOnExit(); // before its folder: the last named goes first
+        file.toFile()
+            .deleteOnExit(); // deleted before its directory: deleteOnExit runs in reverse order
         return LocalhostCertificate.make(file);
       } catch (Exception e) {
         throw new IllegalStateException(e);
@@ -52,7 +56,7 @@ final class TestCassandra {
 
   private TestCassandra() {}
 
-  /** Nodes that end with the JVM, if not before. */
+  /** Starts nodes that are stopped at JVM exit at the latest. */
   static List<CassandraNode> start(int count) {
     return start(count, "");
   }
@@ -84,7 +88,10 @@ final class TestCassandra {
     return config(List.of(Shared.NODE), keyspace, Duration.ofMinutes(1));
   }
 
-  /** The shared node with TLS; its certificate says {@code localhost}. */
+  /**
+   * Returns a TLS configuration for the shared node, whose certificate is issued to {@code
+   * localhost}.
+   */
   static CassandraConfig encrypted(String keyspace, String authority) {
     return new CassandraConfig(
         List.of("localhost:" + Shared.NODE.port()),
@@ -119,7 +126,7 @@ final class TestCassandra {
         timeout);
   }
 
-  /** Waits until the nodes know of each other. */
+  /** Connects, retrying until the nodes have discovered each other. */
   static RemoteMessageService.Reached reach(CassandraConfig config) {
     return reach(new CassandraService(), config);
   }

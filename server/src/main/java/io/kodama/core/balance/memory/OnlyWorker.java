@@ -4,7 +4,7 @@ import io.kodama.core.balance.WorkerRoster;
 import java.util.List;
 import java.util.Optional;
 
-/** A roster of one. */
+/** A registry with a single worker. */
 public final class OnlyWorker implements WorkerRoster {
 
   private static final String NAME = "worker";

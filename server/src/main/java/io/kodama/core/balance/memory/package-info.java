@@ -1,4 +1,4 @@
-/** Adapter: the roster of the only worker there is. */
+/** In-memory adapter: the registry of a single worker. */
 @NullMarked
 package io.kodama.core.balance.memory;
 

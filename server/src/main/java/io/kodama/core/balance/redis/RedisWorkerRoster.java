@@ -19,16 +19,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The workers that beat, in Redis and by its clock. With each heartbeat a worker says that it lives
- * and hears who else does, in one round trip; it counts as gone after three heartbeats of silence.
+ * Tracks workers by heartbeats in Redis, using the Redis clock. Each heartbeat renews this worker
+ * and fetches the others in one round trip. A worker expires after three missed heartbeats.
  *
- * <p>Keys: {@code kodama:workers}, a sorted set: worker → the milliseconds at which it counts as
- * gone. One entry a worker, which any worker's beat removes when its time is over; about 120 bytes
- * each.
+ * <p>{@code kodama:workers} is a sorted set of workers, scored by expiry time in milliseconds. It
+ * has one entry of about 120 bytes per worker. Any worker's heartbeat removes expired entries.
  *
- * <p>When Redis forgot this worker, it forgot the others as well, or all were cut off from it: for
- * three heartbeats those known before stay on the list, so that partitions do not wander to whoever
- * beats first.
+ * <p>If Redis has lost this worker's entry, it has lost the others too, or all workers were
+ * disconnected. The previously known workers then stay in the list for three heartbeats, so that
+ * partitions do not all move to the first worker that reconnects.
  */
 public final class RedisWorkerRoster implements WorkerRoster {
 
@@ -44,16 +43,16 @@ public final class RedisWorkerRoster implements WorkerRoster {
   private @Nullable Future<?> beats;
   private CompletableFuture<?> beat = CompletableFuture.completedFuture(null);
 
-  /** Those known before Redis forgot, and until when they stay. */
+  /** The workers known before Redis lost its entries, and how long they are retained. */
   private List<String> remembered = List.of();
 
   private long rememberedUntilNanos;
   private boolean closed;
 
   /**
-   * @param redis not closed by this
-   * @param workerId unique to each start
-   * @param heartbeat how often to beat; each worker is held to its own
+   * @param redis not closed by this class
+   * @param workerId unique per start
+   * @param heartbeat the heartbeat interval; each worker's expiry is based on its own
    */
   public RedisWorkerRoster(RedisClients redis, String workerId, Duration heartbeat) {
     this.redis = redis;
@@ -74,7 +73,7 @@ public final class RedisWorkerRoster implements WorkerRoster {
     }
   }
 
-  /** One at a time: while Redis is slow, beats are left out. */
+  /** Only one heartbeat is in flight at a time, so heartbeats are skipped while Redis is slow. */
   private synchronized void beat() {
     if (!closed && beat.isDone()) {
       beat =
@@ -130,7 +129,7 @@ public final class RedisWorkerRoster implements WorkerRoster {
     }
   }
 
-  /** After a beat under way, which would put the entry back. */
+  /** Waits for an in-flight heartbeat, which would otherwise restore the entry. */
   private synchronized CompletableFuture<?> leave() {
     if (closed || beats == null) {
       closed = true;

@@ -1,4 +1,4 @@
-/** Adapter: the roster of all workers, kept in Redis. */
+/** Redis adapter: the registry of all workers. */
 @NullMarked
 package io.kodama.core.balance.redis;
 

@@ -22,15 +22,15 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Both sides of delivery for the one gateway of one process. Hints wait in a {@link Backlog};
- * before the gateway opened it, nobody is there to miss any. All rooms' hints reach the gateway,
- * subscribed or not.
+ * Both sides of delivery for the single gateway of one process. Hints are queued in a {@link
+ * Backlog}. Hints published before the gateway opens it are discarded, because no client can miss
+ * them. The gateway receives the hints of all rooms, whether subscribed or not.
  */
 public final class MemoryDelivery implements Delivery, DeliveryInbox {
 
   private static final long MAX_BYTES = 32L << 20;
 
-  /** About what a hint occupies besides the text in it. */
+  /** The approximate size of a hint, excluding its text. */
   private static final long HINT_BYTES = 200;
 
   private static final Duration CHANGE_BOUND = Duration.ofSeconds(2);
@@ -49,7 +49,7 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
   }
 
   /**
-   * @param completeAfter completes a future after a delay, unless it is complete by then
+   * @param completeAfter completes a future after a delay, unless it is already complete
    */
   MemoryDelivery(
       String gatewayId,
@@ -80,7 +80,10 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
     }
   }
 
-  /** Done when it is in line; when the line is long, only when it was told, which slows writers. */
+  /**
+   * Completes when the hint is queued. If the queue is over half full, completes only on delivery,
+   * which applies backpressure to writers.
+   */
   @Override
   public CompletionStage<Void> committed(List<Message> messages, Instant committedAt) {
     if (messages.isEmpty()) {

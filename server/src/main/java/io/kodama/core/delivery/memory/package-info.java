@@ -1,5 +1,6 @@
 /**
- * Adapter: delivery within one process. Nothing is lost; one thread calls the receiver, in order.
+ * In-memory adapter for delivery within one process. No hints are lost, and one thread calls the
+ * receiver in order.
  */
 @NullMarked
 package io.kodama.core.delivery.memory;

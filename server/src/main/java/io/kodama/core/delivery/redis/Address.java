@@ -6,13 +6,13 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * What a gateway is called in Redis: 63 bits of the SHA-256 of its id, which Redis keeps in eight
- * bytes for each room where the id would take thirty. Should two ever be the same, both gateways
- * hear what is for either, and know it from what they hold.
+ * A gateway's address in Redis: 63 bits of the SHA-256 of its id. Redis stores it in eight bytes
+ * per room, where the id would take thirty. On a collision, both gateways receive the hints for
+ * either and filter them by what they hold.
  */
 record Address(long value) {
 
-  /** Every gateway listens to this one as to its own. */
+  /** The broadcast address, to which every gateway also subscribes. */
   static final Address ALL = new Address(0);
 
   static Address of(String gatewayId) {
@@ -29,7 +29,7 @@ record Address(long value) {
     return new Address(Long.parseLong(text));
   }
 
-  /** The form that stands in Redis. */
+  /** Returns the form stored in Redis. */
   @Override
   public String toString() {
     return Long.toString(value);

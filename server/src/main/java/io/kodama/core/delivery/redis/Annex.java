@@ -10,15 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What messages are besides their text. It follows their run, told in further runs that have no
- * messages, with seven bytes each in the place of the room: servers of the version before pass over
- * those, and take the messages for plain ones.
+ * Encodes the message fields other than the text. The data follows the messages' run as additional
+ * empty runs, with seven bytes in place of each room id. Servers of the previous version skip these
+ * runs and treat the messages as plain text.
  */
 final class Annex {
 
   private static final int CHUNK_BYTES = 7;
 
-  /** Makes any seven bytes a room's id, which is greater than zero. */
+  /** Turns any seven bytes into a valid room id, which must be positive. */
   private static final long MARK = 1L << 56;
 
   private static final int HAS_QUOTE = 1;
@@ -31,9 +31,9 @@ final class Annex {
   private final WireWriter read = new WireWriter(64);
 
   /**
-   * Notes what a message is.
+   * Writes the extension fields of a message.
    *
-   * @param place of the message in its run
+   * @param place the message's index in its run
    */
   static void write(WireWriter out, int place, Message message) {
     Placement placement = message.placement();
@@ -79,7 +79,7 @@ final class Annex {
     return List.copyOf(buttons);
   }
 
-  /** Puts what was noted behind a run. */
+  /** Appends the written extension data to a run. */
   static void append(WireWriter run, WireWriter noted) {
     byte[] bytes = noted.toBytes();
     for (int from = 0; from < bytes.length; from += CHUNK_BYTES) {
@@ -91,14 +91,14 @@ final class Annex {
     }
   }
 
-  /** Takes what stands in the place of a room whose run has no messages. */
+  /** Collects the seven bytes in the room id of an empty run. */
   void add(long chunk) {
     for (int shift = 8 * (CHUNK_BYTES - 1); shift >= 0; shift -= 8) {
       read.octet((int) (chunk >>> shift) & 0xFF);
     }
   }
 
-  /** The messages of the run before, as they are. */
+  /** Returns the messages of the preceding run with their extension fields applied. */
   List<Message> complete(List<Message> run) {
     if (read.size() == 0) {
       return run;
@@ -108,7 +108,7 @@ final class Annex {
     while (in.hasMore()) {
       int place = (int) in.varint() - 1;
       if (place < 0) {
-        break; // the rest fills the last seven bytes
+        break; // the rest is padding of the last chunk
       }
       messages.set(place, message(messages.get(place), in));
     }

@@ -6,7 +6,7 @@ import io.kodama.model.FileId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The files of a message in an {@link Annex}; 0 stands for what there is not. */
+/** Encodes a message's attachments in an {@link Annex}. An absent value is written as 0. */
 final class AnnexedFiles {
 
   private AnnexedFiles() {}

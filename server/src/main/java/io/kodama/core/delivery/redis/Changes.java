@@ -15,14 +15,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes that gateways are to apply, until each has replied, is gone, or {@link #BOUND} is over. A
- * reply is 16 bytes: the id of the change and the address of the gateway. Any thread.
+ * Tracks published room changes until every gateway has acknowledged or is gone, or {@link #BOUND}
+ * has passed. An acknowledgement is 16 bytes: the change id and the gateway's address. Thread-safe.
  */
 final class Changes {
 
   private static final Duration BOUND = Duration.ofSeconds(2);
 
-  /** When a gateway has not replied for so long, it is checked whether it is still alive. */
+  /** After this long without a reply, the publisher checks whether the gateway is still live. */
   private static final Duration SUSPICION = Duration.ofMillis(300);
 
   private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
@@ -33,7 +33,9 @@ final class Changes {
     this.nanoTime = nanoTime;
   }
 
-  /** A change without all its replies. Which gateways owe one is known once it is published. */
+  /**
+   * A change with outstanding replies. The gateways that must reply are known once it is published.
+   */
   private final class Pending {
     private final CompletableFuture<Void> applied = new CompletableFuture<>();
     private final long sinceNanos = nanoTime.getAsLong();
@@ -77,7 +79,7 @@ final class Changes {
     }
   }
 
-  /** A change that is about to be published, as what every gateway gets. */
+  /** Registers a change and returns the hint to publish to every gateway. */
   Outgoing.ToAll begin(RoomChange change) {
     long id = lastId.incrementAndGet();
     Pending waiting = new Pending();
@@ -86,30 +88,30 @@ final class Changes {
     return new Outgoing.ToAll(Encoding.changed(id, change), waiting::await, waiting.applied);
   }
 
-  /** These gateways live, and no others. */
+  /** Stops waiting for gateways that are not in this set of live ones. */
   void living(Set<Address> gateways) {
     pending.values().forEach(waiting -> waiting.keepOnly(gateways));
   }
 
-  /** Whether some reply is late enough to ask who lives. */
+  /** Returns whether a reply is late enough to check which gateways are live. */
   boolean areSlow() {
     return pending.values().stream().anyMatch(waiting -> waiting.isOlderThan(SUSPICION));
   }
 
-  /** Completes what is over the bound. Called several times a second. */
+  /** Completes the changes that have timed out. Called several times a second. */
   void expire() {
     pending.values().stream()
         .filter(waiting -> waiting.isOlderThan(BOUND))
         .forEach(Pending::expire);
   }
 
-  /** Replies for a publisher that a gateway has applied its change. */
+  /** Acknowledges to a publisher that a gateway has applied its change. */
   static void reply(RedisClients redis, long publisher, long id, Address gateway) {
     byte[] reply = new WireWriter(2 * Long.BYTES).fixed(id).fixed(gateway.value()).toBytes();
     redis.send(commands -> commands.publish(Keys.replies(publisher), reply));
   }
 
-  /** A reply came. */
+  /** Handles an acknowledgement. */
   void replied(byte[] reply) {
     if (reply.length >= 2 * Long.BYTES) {
       WireReader in = new WireReader(reply);

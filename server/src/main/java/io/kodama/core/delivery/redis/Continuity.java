@@ -4,9 +4,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The last envelope heard from each publisher. Forgets the publishers longest silent beyond a
- * bound; that one of them is heard again then counts as a loss, which costs a comparison. Not
- * thread-safe.
+ * Detects gaps by tracking the last envelope number of each publisher. Above a size limit, the
+ * least recently seen publisher is evicted. Its next envelope then counts as a loss, which causes a
+ * reconciliation. Not thread-safe.
  */
 public final class Continuity {
 
@@ -21,9 +21,9 @@ public final class Continuity {
       };
 
   /**
-   * Notes an envelope; whether none is missing before it.
+   * Records an envelope and returns whether none is missing before it.
    *
-   * @param mayJoin whether the first one heard may be any
+   * @param mayJoin whether the first envelope seen from a publisher may have any number
    */
   boolean follows(long publisher, long number, boolean mayJoin) {
     Long last = lastNumbers.put(publisher, number);

@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Bodies of items as hints; see {@link Encoding}. What cannot be read throws. */
+/** Decodes item bodies into hints; see {@link Encoding}. Throws on malformed input. */
 final class Decoding {
 
   private Decoding() {}
@@ -110,7 +110,7 @@ final class Decoding {
     return new RoomChange.MembersAdded(withRest(room, in), users);
   }
 
-  /** Servers of earlier versions write less of it, or nothing. */
+  /** Reads the trailing fields, which earlier versions omit partly or entirely. */
   private static Room withRest(Room room, WireReader in) {
     return in.hasMore()
         ? new Room(

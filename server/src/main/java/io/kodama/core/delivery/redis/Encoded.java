@@ -1,6 +1,6 @@
 package io.kodama.core.delivery.redis;
 
-/** Bytes as they travel; equal only to itself. */
+/** Encoded bytes, compared by identity. */
 final class Encoded {
 
   private final byte[] bytes;

@@ -15,21 +15,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Hints as bytes: items of {@link Envelope}, which {@link Decoding} reads. Times have milliseconds.
+ * Encodes hints as {@link Envelope} items, which {@link Decoding} reads. Times have millisecond
+ * precision.
  */
 final class Encoding {
 
-  /** Where a run of messages is cut, so that an envelope never has to hold a big one whole. */
+  /**
+   * The size at which a run of messages is split, so that an envelope never has to hold a large
+   * run.
+   */
   private static final int RUN_BYTES = 64 << 10;
 
   private static final int MESSAGE_BYTES = 256;
 
   private Encoding() {}
 
-  /** Some messages of one room, ascending; the smallest part of a hint that travels whole. */
+  /** Messages of one room in ascending order: the smallest part of a hint that is never split. */
   record Run(RoomId room, Encoded messages) {}
 
-  /** Messages as runs: the rooms in the order in which they first occur. */
+  /** Groups messages into runs, with rooms in order of first occurrence. */
   static List<Run> runs(List<Message> messages) {
     Map<RoomId, List<Message>> byRoom = new LinkedHashMap<>();
     messages.forEach(m -> byRoom.computeIfAbsent(m.roomId(), id -> new ArrayList<>()).add(m));
@@ -80,7 +84,7 @@ final class Encoding {
         .varint(message.timestamp().toEpochMilli());
   }
 
-  /** Committed messages as an item. */
+  /** Encodes committed messages as an item. */
   static Encoded committed(Instant at, List<Encoded> runs) {
     int size = Long.BYTES + runs.stream().mapToInt(Encoded::length).sum();
     WireWriter body = new WireWriter(size).fixed(at.toEpochMilli());
@@ -156,7 +160,7 @@ final class Encoding {
         .varint(room.createdAt().toEpochMilli());
   }
 
-  /** What servers of earlier versions do not read: it stands at the end. */
+  /** Writes the fields that earlier versions do not read, which must come last. */
   private static WireWriter writeRest(WireWriter out, Room room) {
     return out.varint(room.lastRev()).octet(room.archived() ? 1 : 0);
   }

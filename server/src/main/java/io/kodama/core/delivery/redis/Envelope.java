@@ -5,24 +5,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one publish carries to one gateway: a version (1 byte), the publisher (8 bytes), the number
- * of the envelope among those from this publisher to this gateway (varint), then items to the end.
- * An item is a {@link Kind} (1 byte), the length of its body (varint) and its body.
+ * The payload of one publish to one gateway: a version (1 byte), the publisher (8 bytes), the
+ * envelope's sequence number from this publisher to this gateway (varint), and then items. An item
+ * is a {@link Kind} (1 byte), the length of its body (varint) and its body.
  *
- * @param publisher a random number, other at each start of a process
- * @param number 1, 2, 3 …; one that is missing was lost
- * @param isComplete whether everything in it could be read
+ * @param publisher a random id that changes with each process start
+ * @param number consecutive from 1, so a gap indicates a loss
+ * @param isComplete whether every item could be decoded
  */
 record Envelope(long publisher, long number, List<Hint> hints, boolean isComplete) {
 
   private static final int VERSION = 1;
 
-  /** Begins an envelope. */
+  /** Writes the header of an envelope. */
   static WireWriter begin(long publisher, long number) {
     return new WireWriter(1024).octet(VERSION).fixed(publisher).varint(number);
   }
 
-  /** Reads one; empty when it is of another version or no envelope at all. */
+  /** Decodes an envelope. Returns empty if it has another version or is malformed. */
   static Optional<Envelope> read(byte[] bytes) {
     try {
       WireReader in = new WireReader(bytes);

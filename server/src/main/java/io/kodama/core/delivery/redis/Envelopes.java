@@ -7,12 +7,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills envelopes for one gateway, beginning the next when one is full. An item larger than an
- * envelope travels alone. Not thread-safe.
+ * Packs items into envelopes for one gateway, starting a new one when the current one is full. An
+ * item that exceeds the limit gets a separate envelope. Not thread-safe.
  */
 final class Envelopes {
 
-  /** What an envelope holds before the next is begun. */
+  /** The size at which a new envelope is started. */
   static final int MAX_BYTES = 1 << 20;
 
   private final long publisher;
@@ -33,7 +33,7 @@ final class Envelopes {
     item.writeTo(into);
   }
 
-  /** Adds runs of messages, as one item or, when they are many, as several. */
+  /** Adds runs of messages as one item, or as several if they are large. */
   void add(Instant committedAt, List<Encoded> runs) {
     List<Encoded> part = new ArrayList<>();
     int bytes = 0;
@@ -51,14 +51,14 @@ final class Envelopes {
     }
   }
 
-  /** Makes sure that there is an envelope, be it empty: its number tells what was lost before. */
+  /** Ensures that there is at least an empty envelope, whose number reveals earlier losses. */
   void addNothing() {
     if (open == null) {
       begin();
     }
   }
 
-  /** The envelopes, in order. */
+  /** Returns the envelopes in order. */
   List<byte[]> finish() {
     close();
     return full;

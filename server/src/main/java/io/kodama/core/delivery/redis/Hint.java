@@ -13,15 +13,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** What an envelope tells a gateway. */
+/** A decoded item of an envelope. */
 sealed interface Hint {
 
-  /** The rooms for whose sake a gateway is told. */
+  /** Returns the rooms for which a gateway receives the hint. */
   default Set<RoomId> rooms() {
     return Set.of();
   }
 
-  /** What is left of it for a gateway that holds only some rooms. */
+  /** Returns the part of the hint that concerns the rooms that a gateway holds. */
   default Optional<Hint> in(Predicate<RoomId> held) {
     return Optional.of(this).filter(hint -> hint.rooms().stream().allMatch(held));
   }
@@ -47,7 +47,7 @@ sealed interface Hint {
   }
 
   /**
-   * @param id given by the publisher, which waits for a reply with it
+   * @param id assigned by the publisher, which waits for an acknowledgement with this id
    */
   record Changed(long id, RoomChange change) implements Hint {}
 

@@ -2,22 +2,22 @@ package io.kodama.core.delivery.redis;
 
 import java.util.HexFormat;
 
-/** The names of delivery in Redis; what they hold is told by {@link RedisDelivery}. */
+/** The Redis keys and channels of delivery. {@link RedisDelivery} documents their contents. */
 final class Keys {
 
   static final String GATEWAYS = "kodama:delivery:gateways";
 
-  /** As the scripts have it. */
+  /** Must match the prefix in the Lua scripts. */
   static final String ROOM = "kodama:delivery:room:";
 
   private Keys() {}
 
-  /** The channel of a gateway. */
+  /** Returns a gateway's channel. */
   static String gateway(Address address) {
     return "kodama:delivery:to:" + address;
   }
 
-  /** The channel on which a publisher hears that changes were applied. */
+  /** Returns the channel on which a publisher receives acknowledgements of changes. */
   static String replies(long publisher) {
     return "kodama:delivery:re:" + HexFormat.of().toHexDigits(publisher);
   }

@@ -3,8 +3,8 @@ package io.kodama.core.delivery.redis;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an item of an envelope tells. A code is never given another meaning: servers of different
- * versions hear each other while they are replaced one by one. A body may grow at its end.
+ * The type of an envelope item. A code is never reused, because servers of different versions
+ * communicate during a rolling upgrade. A body may be extended at its end.
  */
 enum Kind {
   MESSAGES(1),
@@ -32,7 +32,7 @@ enum Kind {
     return code;
   }
 
-  /** The kind of a code, or null for one that a newer server knows. */
+  /** Returns the type for a code, or null for a code from a newer version. */
   static @Nullable Kind of(int code) {
     for (Kind kind : values()) {
       if (kind.code == code) {

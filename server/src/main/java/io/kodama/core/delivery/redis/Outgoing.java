@@ -9,38 +9,38 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * What waits to be published, encoded, and who is to get it. Exactly one of {@link #published},
- * {@link #unheard} and {@link #failed} is called in the end.
+ * An encoded hint that awaits publishing, with its recipients. Exactly one of {@link #published},
+ * {@link #unheard} and {@link #failed} is eventually called.
  */
 sealed interface Outgoing {
 
-  /** What the caller waits for. */
+  /** Returns the future that the caller waits for. */
   CompletableFuture<Void> done();
 
   int bytes();
 
-  /** The rooms whose gateways have to be known. */
+  /** Returns the rooms whose gateways must be looked up. */
   default Collection<RoomId> rooms() {
     return List.of();
   }
 
-  /** Called with all live gateways before the first of them can get it. */
+  /** Called with all live gateways before any of them can receive the hint. */
   default void routed(Set<Address> live) {}
 
-  /** Puts into a gateway's envelopes what it is to get; false when that is nothing. */
+  /** Adds a gateway's part of the hint to its envelopes. Returns false if there is none. */
   boolean fill(Envelopes envelopes, Route route);
 
-  /** Redis has handed it to every gateway concerned. */
+  /** Called when Redis has passed the hint to every affected gateway. */
   default void published() {
     done().complete(null);
   }
 
-  /** A gateway that counts as live does not listen. */
+  /** Called when a gateway that is considered live is not subscribed. */
   default void unheard(Address gateway) {
     failed(new IllegalStateException("gateway " + gateway + " does not listen to its channel"));
   }
 
-  /** It is not known to have reached every gateway concerned. */
+  /** Called when the hint may not have reached every affected gateway. */
   default void failed(Throwable reason) {
     done().completeExceptionally(reason);
   }
@@ -48,7 +48,7 @@ sealed interface Outgoing {
   /**
    * A live gateway.
    *
-   * @param rooms those it holds, among the ones that were asked for
+   * @param rooms the requested rooms that it holds
    */
   record Route(Address gateway, Set<RoomId> rooms) {}
 
@@ -104,9 +104,9 @@ sealed interface Outgoing {
   /**
    * An item for every gateway.
    *
-   * @param onRouted hears which gateways these are
-   * @param done completed by the replies, or when there is none in time; here only when it cannot
-   *     be published
+   * @param onRouted receives the addresses of these gateways
+   * @param done completed by the acknowledgements or their timeout; completed here only if
+   *     publishing fails
    */
   record ToAll(Encoded item, Consumer<Set<Address>> onRouted, CompletableFuture<Void> done)
       implements Outgoing {
@@ -149,7 +149,7 @@ sealed interface Outgoing {
     }
   }
 
-  /** An item for one gateway, or for nobody when it is gone. */
+  /** An item for one gateway. Dropped if the gateway is gone. */
   record ToOne(Address gateway, Encoded item, CompletableFuture<Void> done) implements Outgoing {
 
     @Override

@@ -22,18 +22,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes in rounds, one after the other: takes what waits, asks Redis once which gateways hold
- * the rooms of all of it, and publishes to each gateway what it is to get, in the order in which it
- * came. As long as the gateways are few, what is for rooms is said to all of them without asking:
- * most would get it anyway, and it is there a trip to Redis earlier. While a round is under way the
- * next one fills, so rounds grow under load and nothing ever waits for a timer; and as all goes
- * over one connection, envelopes reach Redis in order. Any thread; rounds are worked on by Redis'
- * I/O thread.
+ * Publishes hints in sequential rounds. Each round takes the queued hints, asks Redis once which
+ * gateways hold their rooms, and publishes each gateway's hints in arrival order. While there are
+ * few gateways, room hints are broadcast without the lookup, because most gateways would receive
+ * them anyway and it saves a round trip.
  *
- * <p>What waits is bounded to 32 MiB; beyond that hints are refused. Each gateway's envelopes are
- * numbered. After a failure, when nobody knows who should have got what, one number is left out for
- * every gateway: as soon as Redis answers again each of them gets an envelope, if need be an empty
- * one, and learns from its number that something was lost.
+ * <p>The next round fills while one is in flight, so rounds grow under load and nothing waits for a
+ * timer. A single connection keeps envelopes in order. Thread-safe; rounds run on the Redis I/O
+ * thread.
+ *
+ * <p>The queue is limited to 32 MiB, and further hints are rejected. Each gateway's envelopes are
+ * numbered. After a failure, when the intended recipients are unknown, one number is skipped for
+ * every gateway. As soon as Redis responds again, each gateway receives an envelope, empty if
+ * necessary, and detects the loss from its number.
  */
 public final class Publisher implements AutoCloseable {
 
@@ -41,13 +42,13 @@ public final class Publisher implements AutoCloseable {
   private static final LuaScript ROUTE = LuaScript.named("delivery_route");
   private static final int MAX_WAITING_BYTES = 32 << 20;
 
-  /** What a round takes at most, unless a single hint is larger. */
+  /** The limits of one round, unless a single hint exceeds them. */
   private static final int ROUND_ROOMS = 1_000;
 
   private static final int ROUND_BYTES = 4 << 20;
   private static final int MAX_GATEWAYS = 4_096;
 
-  /** Up to so many, all of them are told everything. */
+  /** With up to this many gateways, room hints are broadcast. */
   private static final int FEW_GATEWAYS = 4;
 
   private record Round(List<Outgoing> hints, SequencedSet<RoomId> rooms) {
@@ -66,7 +67,7 @@ public final class Publisher implements AutoCloseable {
   private boolean lossOwed;
   private boolean closed;
 
-  /** The last number used for each gateway; only touched in a round. */
+  /** The last envelope number used for each gateway. Accessed only within a round. */
   private final Map<Address, Long> numbers =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
@@ -76,13 +77,14 @@ public final class Publisher implements AutoCloseable {
       };
 
   /**
-   * How many gateways live, or heard the last thing that was said to all; only touched in a round.
+   * The number of live gateways, or of those that received the last broadcast. Accessed only within
+   * a round.
    */
   private long gateways;
 
   /**
-   * @param id unique to each start
-   * @param onLiving called in each round with the gateways that live
+   * @param id unique per start
+   * @param onLiving called in each round with the live gateways
    */
   Publisher(RedisClients redis, long id, Consumer<Set<Address>> onLiving) {
     this.redis = redis;
@@ -90,7 +92,7 @@ public final class Publisher implements AutoCloseable {
     this.onLiving = onLiving;
   }
 
-  /** Puts a hint in line, or refuses it. */
+  /** Queues or rejects a hint. */
   void send(Outgoing hint) {
     int bytes = hint.bytes();
     String refusal = null;
@@ -115,7 +117,7 @@ public final class Publisher implements AutoCloseable {
     }
   }
 
-  /** Tells of a loss that nobody was told of, and asks who lives if that is wanted. */
+  /** Runs an empty round if a loss must be reported or the live gateways are requested. */
   void tick(boolean askWhoLives) {
     synchronized (this) {
       if (closed || underway || !(lossOwed || askWhoLives)) {
@@ -126,7 +128,7 @@ public final class Publisher implements AutoCloseable {
     publish(new Round(List.of(), new LinkedHashSet<>()));
   }
 
-  /** Hints in line fail; those under way end by themselves. */
+  /** Fails the queued hints. Hints in flight complete normally. */
   @Override
   public void close() {
     List<Outgoing> left;
@@ -139,7 +141,7 @@ public final class Publisher implements AutoCloseable {
     left.forEach(hint -> hint.failed(new IllegalStateException("delivery is closed")));
   }
 
-  /** The next round; null when nothing waits, and then none is under way. */
+  /** Returns the next round, or null if the queue is empty, in which case no round is in flight. */
   private synchronized @Nullable Round take() {
     List<Outgoing> hints = new ArrayList<>();
     SequencedSet<RoomId> rooms = new LinkedHashSet<>();
@@ -159,7 +161,10 @@ public final class Publisher implements AutoCloseable {
     return underway ? new Round(hints, rooms) : null;
   }
 
-  /** Runs rounds until nothing waits; goes on elsewhere when Redis has to be waited for. */
+  /**
+   * Runs rounds until the queue is empty, continuing asynchronously whenever it must wait for
+   * Redis.
+   */
   private void publish(@Nullable Round first) {
     Round round = first;
     while (round != null) {
@@ -172,7 +177,7 @@ public final class Publisher implements AutoCloseable {
     }
   }
 
-  /** Never fails: the next round hangs on it. */
+  /** Runs one round. Never fails, because the next round is chained to it. */
   private CompletableFuture<Void> end(Round round) {
     boolean areFew = gateways > 0 && gateways <= FEW_GATEWAYS;
     if (!areFew || !round.isForRooms() || owesLoss()) {
@@ -189,8 +194,8 @@ public final class Publisher implements AutoCloseable {
   }
 
   /**
-   * Says a round to all gateways at once. Completes with whether at least as many heard it as live;
-   * if not, nobody knows which, and it is to be said again to each that is concerned.
+   * Broadcasts a round. Completes with whether at least as many gateways received it as are live.
+   * If not, it is unknown which missed it, so it must be resent to each affected gateway.
    */
   private CompletableFuture<Boolean> tellAll(Round round) {
     Envelopes envelopes = new Envelopes(~id, () -> nextNumber(Address.ALL));
@@ -271,7 +276,7 @@ public final class Publisher implements AutoCloseable {
     handings.forEach(Publisher::complete);
   }
 
-  /** A hint and what carries it. */
+  /** A hint and the publishes that carry it. */
   private record Handing(Outgoing hint, List<Sent> sent) {
     Handing(Outgoing hint) {
       this(hint, new ArrayList<>());
@@ -279,9 +284,9 @@ public final class Publisher implements AutoCloseable {
   }
 
   /**
-   * Envelopes on their way to a gateway.
+   * Envelopes in flight to a gateway.
    *
-   * @param listeners how many listened to all of them
+   * @param listeners the number of subscribers that received all of them
    */
   private record Sent(Address gateway, CompletableFuture<Long> listeners) {}
 
@@ -296,7 +301,10 @@ public final class Publisher implements AutoCloseable {
     return new Sent(gateway, listeners);
   }
 
-  /** Completes with how many listened to all of them; the largest number if there are none. */
+  /**
+   * Completes with the number of subscribers that received all envelopes, or {@code Long.MAX_VALUE}
+   * if there are no envelopes.
+   */
   private CompletableFuture<Long> publish(Address gateway, List<byte[]> envelopes) {
     CompletableFuture<Long> listeners = CompletableFuture.completedFuture(Long.MAX_VALUE);
     for (byte[] envelope : envelopes) {

@@ -16,38 +16,38 @@ import java.util.concurrent.Future;
 import java.util.random.RandomGenerator;
 
 /**
- * Delivery over Redis pub/sub: the publishing side; {@link RedisDeliveryInbox} is the other. One in
- * each process that has something to tell. Any thread; nothing blocks but the constructor.
+ * The publishing side of delivery over Redis pub/sub; {@link RedisDeliveryInbox} is the receiving
+ * side. Each publishing process has one. Thread-safe; only the constructor blocks.
  *
- * <p>A stage completes when Redis has handed the hint to the connection of every gateway concerned
- * (a change: when each has replied). It completes exceptionally when Redis did not answer, when too
- * much waits for Redis, and when a gateway whose lease stands does not listen at this moment, as in
- * the seconds after its crash. In each of these cases the gateway finds out by itself: see {@link
- * Publisher} and {@link RedisDeliveryInbox}.
+ * <p>A stage completes when Redis has passed the hint to the connection of every affected gateway,
+ * or for a change, when each has acknowledged it. It completes exceptionally if Redis did not
+ * respond, if too much is queued, or if a gateway with a valid lease is not subscribed, as in the
+ * seconds after its crash. In each case the gateway detects the loss itself; see {@link Publisher}
+ * and {@link RedisDeliveryInbox}.
  *
  * <p>Keys and channels:
  *
  * <table>
- * <caption>All begin with {@code kodama:delivery:}; an address is a {@link Address}, times are
- *     milliseconds of Redis' clock</caption>
- * <tr><th>key</th><th>holds</th><th>lives</th><th>size</th></tr>
- * <tr><td>{@code gateways}</td><td>sorted set: address → when its lease ends</td>
- *     <td>each entry 5 s, renewed twice a second; taken out by whoever routes next</td>
- *     <td>about 100 bytes a gateway</td></tr>
- * <tr><td>{@code room:<id>}</td><td>set of integers: addresses of the gateways that hold the
- *     room</td><td>30 min, prolonged every 10 by each gateway that holds it; an entry without a
- *     lease is taken out by whoever routes a hint of the room</td>
- *     <td>about 180 bytes a room, and 8 for each gateway</td></tr>
- * <tr><td>{@code to:<address>}</td><td>channel of a gateway: {@link Envelope}s of about 1 MiB at
- *     most</td><td>not kept</td><td>for a message about 60 bytes and its content</td></tr>
- * <tr><td>{@code to:0}</td><td>channel of all gateways, for as long as they are few</td><td>not
- *     kept</td><td>the same</td></tr>
- * <tr><td>{@code re:<publisher>}</td><td>channel of a publisher: replies to changes</td>
- *     <td>not kept</td><td>16 bytes</td></tr>
+ * <caption>All start with {@code kodama:delivery:}. An address is a {@link Address}, and times are
+ * milliseconds of the Redis clock.</caption>
+ * <tr><th>key</th><th>content</th><th>lifetime</th><th>size</th></tr>
+ * <tr><td>{@code gateways}</td><td>sorted set of addresses, scored by lease expiry</td> <td>5 s per
+ * entry, renewed twice a second; an expired entry is removed by the next routing call</td>
+ * <td>about 100 bytes per gateway</td></tr>
+ * <tr><td>{@code room:<id>}</td><td>integer set of the addresses of the gateways that hold the
+ * room</td> <td>30 min, extended every 10 min by each gateway that holds the room; an entry without
+ * a lease is removed when a hint for the room is routed</td> <td>about 180 bytes per room, plus 8
+ * per gateway</td></tr>
+ * <tr><td>{@code to:<address>}</td><td>a gateway's channel: {@link Envelope}s of up to about 1
+ * MiB</td> <td>not stored</td> <td>about 60 bytes per message, plus its content</td></tr>
+ * <tr><td>{@code to:0}</td><td>the broadcast channel, used while there are few gateways</td>
+ * <td>not stored</td> <td>the same</td></tr>
+ * <tr><td>{@code re:<publisher>}</td><td>a publisher's channel for acknowledgements of changes</td>
+ * <td>not stored</td> <td>16 bytes</td></tr>
  * </table>
  *
- * <p>All of it can be lost at any moment. A Redis that evicts keys of its own accord must not evict
- * these ({@code maxmemory-policy noeviction}): the loss of a single room's key is noticed only when
+ * <p>All of this data can be lost at any time. However, Redis must not evict individual keys
+ * ({@code maxmemory-policy noeviction}), because the loss of one room's key goes unnoticed until
  * the room is registered again.
  */
 public final class RedisDelivery implements Delivery {
@@ -60,9 +60,10 @@ public final class RedisDelivery implements Delivery {
   private final Future<?> ticks;
 
   /**
-   * Blocks until a connection for replies is there, as {@link RedisClients#connect} does.
+   * Blocks until the connection for acknowledgements is established, like {@link
+   * RedisClients#connect}.
    *
-   * @param redis not closed by this
+   * @param redis not closed by this class
    */
   public RedisDelivery(RedisClients redis) {
     long id = RandomGenerator.getDefault().nextLong();
@@ -135,7 +136,7 @@ public final class RedisDelivery implements Delivery {
     changes.expire();
   }
 
-  /** What waits completes exceptionally. Idempotent. */
+  /** Completes pending stages exceptionally. Idempotent. */
   @Override
   public void close() {
     ticks.cancel(false);

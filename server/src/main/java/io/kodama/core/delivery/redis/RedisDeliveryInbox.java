@@ -19,19 +19,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A gateway's side of {@link RedisDelivery}, which lists the keys. Envelopes go from Redis' I/O
- * thread into a {@link Backlog} of 32 MiB, and are opened by its thread; a short one that finds it
- * idle is opened at once.
+ * The gateway's side of {@link RedisDelivery}, which documents the keys. The Redis I/O thread puts
+ * envelopes into a {@link Backlog} of 32 MiB, whose thread decodes them. A small envelope is
+ * decoded immediately if the queue is idle.
  *
- * <p>The receiver is told of a possible loss when
+ * <p>The receiver is notified of a possible loss in these cases:
  *
  * <ul>
- *   <li>the connection broke: after Redis has confirmed the subscription again and has every room;
- *   <li>Redis forgot the lease (it was emptied or restarted, or the lease ended while this process
- *       or Redis stood still), or a command failed: after every room is registered anew, which
- *       begins within {@link #BEAT} and takes about half a second for 100,000 rooms;
- *   <li>an envelope is missing in a publisher's numbers, holds what this version cannot read, or
- *       found the backlog full.
+ *   <li>The connection broke. It is notified after Redis has confirmed the new subscription and has
+ *       all rooms.
+ *   <li>Redis lost the lease (it was flushed or restarted, or the lease expired during a pause of
+ *       this process or Redis), or a command failed. It is notified after all rooms are registered
+ *       again, which starts within {@link #BEAT} and takes about half a second for 100,000 rooms.
+ *   <li>An envelope is missing from a publisher's sequence, contains an item that this version
+ *       cannot decode, or did not fit into the queue.
  * </ul>
  */
 public final class RedisDeliveryInbox implements DeliveryInbox {
@@ -40,13 +41,15 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
   private static final LuaScript BEATS = LuaScript.named("delivery_beat");
   private static final Duration BEAT = Duration.ofMillis(500);
 
-  /** Ten beats: what a gateway or Redis may stand still before the gateway counts as gone. */
+  /**
+   * Ten heartbeats: how long a gateway or Redis may pause before the gateway is considered gone.
+   */
   private static final Duration LEASE = Duration.ofSeconds(5);
 
   private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(40);
   private static final long MAX_BYTES = 32L << 20;
 
-  /** An envelope that costs less than waking the thread of the backlog. */
+  /** Decoding an envelope up to this size is cheaper than waking the queue's thread. */
   private static final int SHORT_BYTES = 4 << 10;
 
   private final RedisClients redis;
@@ -64,8 +67,8 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
   private volatile boolean closed;
 
   /**
-   * @param redis not closed by this
-   * @param gatewayId unique to each start of the process
+   * @param redis not closed by this class
+   * @param gatewayId unique per process start
    */
   public RedisDeliveryInbox(RedisClients redis, String gatewayId) {
     this(redis, gatewayId, LEASE);
@@ -84,7 +87,7 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
     return gatewayId;
   }
 
-  /** Fails when Redis is still away after half a minute. */
+  /** Fails if Redis is still unavailable after about half a minute. */
   @Override
   public CompletionStage<Void> open(Receiver receiver) {
     if (closed || !opening.compareAndSet(false, true)) {
@@ -96,7 +99,7 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
     return opened.copy().orTimeout(OPEN_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
-  /** Virtual thread: connecting blocks. */
+  /** Runs on a virtual thread, because connecting blocks. */
   private void listen() {
     try {
       Subscription listening =
@@ -174,7 +177,10 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
     registration.expire();
   }
 
-  /** Renews the lease. One at a time: while Redis is slow, beats are left out. */
+  /**
+   * Renews the lease. Only one heartbeat is in flight at a time, so heartbeats are skipped while
+   * Redis is slow.
+   */
   private void beat() {
     if (closed || !beating.compareAndSet(false, true)) {
       return;
@@ -201,9 +207,11 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
   }
 
   /**
-   * @param stood whether the lease was there
-   * @param heard whether Redis has somebody listening on the channel
-   * @param listened whether we believed so when we asked
+   * Handles the reply to a heartbeat.
+   *
+   * @param stood whether the lease still existed
+   * @param heard whether Redis has a subscriber on the channel
+   * @param listened whether the subscription was confirmed when the heartbeat was sent
    */
   private void beaten(boolean stood, boolean heard, boolean listened) {
     Subscription now = subscription;
@@ -222,7 +230,7 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
   /**
    * Called by one thread at a time.
    *
-   * @param isForAll whether every gateway got it, whatever rooms it holds
+   * @param isForAll whether the envelope was broadcast, regardless of the rooms held
    */
   private void read(byte[] message, boolean isForAll, Receiver receiver) {
     Envelope envelope = Envelope.read(message).orElse(null);
@@ -270,7 +278,7 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
     }
   }
 
-  /** Completes with a change in any case; one that failed counts as lost. */
+  /** Always completes normally. A failed change counts as a loss. */
   private CompletionStage<Void> applied(CompletionStage<Void> change) {
     return change.exceptionally(
         failure -> {
@@ -308,7 +316,10 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
     leave();
   }
 
-  /** Best effort: the lease ends by itself, and what hangs on it is cleared by who meets it. */
+  /**
+   * Best effort. Otherwise the lease expires, and its entries are removed when they are next
+   * encountered.
+   */
   private void leave() {
     Subscription listening = subscription;
     if (listening != null) {

@@ -21,35 +21,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The rooms that this gateway holds, as they stand in Redis. What is held here is the truth; Redis
- * follows. Any thread; nothing blocks; answers of Redis are worked on by its I/O thread.
+ * Mirrors the rooms that this gateway holds into Redis. The local set is the source of truth.
+ * Thread-safe and non-blocking; replies are handled on the Redis I/O thread.
  *
- * <p>Rooms whose state in Redis is to be changed wait in one line, each once. One command is under
- * way at a time and takes the front of the line; what it asks for is what is wanted when it leaves,
- * not when the room was put in line. So the last call for a room wins, in whatever order threads
- * came, and under load many calls share one round trip.
+ * <p>Rooms whose state in Redis must change wait in one queue, each at most once. One command is in
+ * flight at a time and takes the head of the queue. It sends each room's state as of that moment,
+ * not as of queuing. The last call for a room therefore wins regardless of thread order, and under
+ * load many calls share one round trip.
  *
- * <p>Whenever it is not certain that Redis has what is held here (a command failed, the
- * subscription broke, the lease was gone), everything is registered anew, and the owner told when
- * that is done. Besides, each room is registered again every ten minutes, one by one, as an entry
- * lives for thirty.
+ * <p>Whenever Redis may differ from the local set (a command failed, the subscription broke or the
+ * lease was lost), all rooms are registered again and the owner is notified afterwards. In
+ * addition, each room is gradually refreshed every ten minutes, because an entry expires after
+ * thirty.
  */
 public final class Registration {
 
   private static final Logger LOG = LoggerFactory.getLogger(Registration.class);
   private static final LuaScript REGISTER = LuaScript.named("delivery_register");
 
-  /** Most rooms in one command: Redis serves others after one or two milliseconds. */
+  /**
+   * Maximum number of rooms per command, so that Redis is blocked for only one or two milliseconds.
+   */
   private static final int CHUNK = 1_000;
 
   private static final Duration ROOM_LIVES = Duration.ofMinutes(30);
 
-  /** In so many calls of {@link #refresh} each room is registered once. */
+  /** Each room is refreshed once in this many calls of {@link #refresh}. */
   private static final int REFRESHES = 1_200;
 
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** A call that waits until the line has moved up to a ticket. */
+  /** A call that waits until the queue has been processed up to a ticket. */
   private static final class Waiter {
     private final CompletableFuture<Void> done = new CompletableFuture<>();
     private final long sinceNanos;
@@ -61,7 +63,7 @@ public final class Registration {
     }
   }
 
-  /** What one command changes, and up to which ticket the line has moved when it is done. */
+  /** The changes of one command, and the ticket up to which it processes the queue. */
   private record Chunk(long generation, List<RoomId> entered, List<RoomId> left, long ticket) {}
 
   private final RedisClients redis;
@@ -69,19 +71,19 @@ public final class Registration {
   private final Runnable onRegisteredAnew;
   private final Set<RoomId> held = ConcurrentHashMap.newKeySet();
 
-  /** The line: each room and its ticket, ascending. */
+  /** The queue: each room with its ticket, in ascending order. */
   private final Map<RoomId, Long> line = new LinkedHashMap<>();
 
   private final List<Waiter> waiters = new ArrayList<>();
   private long lastTicket;
 
-  /** Counts the doubts; answers to what was asked before the last one say nothing. */
+  /** Incremented on each invalidation. Replies to commands of an earlier generation are ignored. */
   private long generation;
 
   private boolean inDoubt = true;
   private boolean underway;
 
-  /** Whether something may have been missed that the owner has not been told of. */
+  /** Whether hints may have been missed and the owner has not been notified yet. */
   private boolean tellWhenDone;
 
   private boolean wasRegistered;
@@ -90,8 +92,8 @@ public final class Registration {
   private Iterator<RoomId> round = Collections.emptyIterator();
 
   /**
-   * @param onRegisteredAnew called when everything stands in Redis again after it was in doubt; not
-   *     for the first time, when nothing can have been missed
+   * @param onRegisteredAnew called when all rooms are in Redis again after an invalidation; not
+   *     called for the first registration, when nothing can have been missed
    */
   Registration(RedisClients redis, Address address, Runnable onRegisteredAnew) {
     this.redis = redis;
@@ -103,14 +105,14 @@ public final class Registration {
     return held.contains(room);
   }
 
-  /** Whether Redis has all that is held here, but for what is on its way. */
+  /** Returns whether Redis has all held rooms, apart from changes in flight. */
   synchronized boolean isCertain() {
     return !inDoubt && !tellWhenDone;
   }
 
   /**
-   * Completes when the rooms stand in Redis; exceptionally when that took too long or this is
-   * closed. They are held either way, and the owner is told when they stand after all.
+   * Completes when the rooms are registered in Redis, or exceptionally on timeout or close. The
+   * rooms are held either way, and the owner is notified if they are registered later.
    */
   CompletableFuture<Void> add(Collection<RoomId> rooms) {
     if (rooms.isEmpty()) {
@@ -122,7 +124,8 @@ public final class Registration {
         return CompletableFuture.failedFuture(new IllegalStateException("the inbox is closed"));
       }
       held.addAll(rooms);
-      // In doubt there is no line; its end is known when everything is put in line.
+      // There is no queue while invalidated. The ticket is assigned when all rooms are queued
+      // again.
       waiter = new Waiter(inDoubt ? Long.MAX_VALUE : putInLine(rooms), redis.nanoTime());
       waiters.add(waiter);
     }
@@ -140,7 +143,7 @@ public final class Registration {
     flush();
   }
 
-  /** A hint came for a room that is not held: an entry was left behind. */
+  /** Removes a stale entry, after a hint arrived for a room that is not held. */
   void stray(RoomId room) {
     synchronized (this) {
       if (inDoubt || held.contains(room)) {
@@ -151,7 +154,7 @@ public final class Registration {
     flush();
   }
 
-  /** From now on it is not certain what Redis has. */
+  /** Marks the state in Redis as unknown. */
   synchronized void doubt() {
     inDoubt = true;
     underway = false;
@@ -160,7 +163,10 @@ public final class Registration {
     waiters.forEach(waiter -> waiter.ticket = Long.MAX_VALUE);
   }
 
-  /** The lease stands and hints arrive: if there was doubt, registers everything anew. */
+  /**
+   * Registers all rooms again if the state was invalidated. Call when the lease is valid and hints
+   * arrive.
+   */
   void registerIfInDoubt() {
     int rooms;
     synchronized (this) {
@@ -191,7 +197,7 @@ public final class Registration {
     onRegisteredAnew.run();
   }
 
-  /** Registers the next few rooms again. Called twice a second. */
+  /** Refreshes the next few rooms. Called twice a second. */
   void refresh() {
     synchronized (this) {
       if (inDoubt || !line.isEmpty() || held.isEmpty()) {
@@ -209,7 +215,7 @@ public final class Registration {
     flush();
   }
 
-  /** Fails the calls that have waited too long. Called now and then. */
+  /** Fails the calls that have timed out. Called periodically. */
   void expire() {
     long now = redis.nanoTime();
     List<Waiter> late;
@@ -236,7 +242,7 @@ public final class Registration {
             waiter.done.completeExceptionally(new IllegalStateException("the inbox is closed")));
   }
 
-  /** The ticket of the last of these rooms. */
+  /** Queues rooms and returns the highest of their tickets. */
   private long putInLine(Collection<RoomId> rooms) {
     long last = 0;
     for (RoomId room : rooms) {

@@ -12,24 +12,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A connection that listens on some channels, and knows whether it does: from Redis' confirmation
- * until the connection breaks. Lettuce reconnects and subscribes again; should that fail, {@link
- * #repair} does, and in the end takes another connection. Any thread; the callbacks come on Redis'
- * I/O thread and must be short.
+ * A connection that subscribes to channels and tracks whether the subscription is active, from the
+ * confirmation by Redis until the connection breaks. Lettuce reconnects and resubscribes. If that
+ * fails, {@link #repair} resubscribes and finally replaces the connection. Thread-safe; callbacks
+ * run on the Redis I/O thread and must be short.
  */
 public final class Subscription implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Subscription.class);
 
-  /** An open connection on which nothing is confirmed for so long is given up. */
+  /** An open connection without a confirmed subscription is replaced after this time. */
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-  /** Who listens. */
+  /** Receives messages and subscription state changes. */
   interface Listener {
 
     void onMessage(String channel, byte[] message);
 
-    /** From now on messages arrive. */
+    /** Messages arrive from now on. */
     void onConfirmed();
 
     /** Messages may be lost until the next confirmation. */
@@ -45,7 +45,7 @@ public final class Subscription implements AutoCloseable {
   private volatile long brokenSinceNanos;
   private volatile boolean closed;
 
-  /** Blocks until connected, as {@link RedisClients#subscriptions} does, and subscribes. */
+  /** Blocks until connected, like {@link RedisClients#subscriptions}, and subscribes. */
   Subscription(RedisClients redis, Listener listener, String... channels) {
     this.redis = redis;
     this.channels = channels.clone();
@@ -90,7 +90,7 @@ public final class Subscription implements AutoCloseable {
     return confirmed.get();
   }
 
-  /** Does something about a subscription that is not confirmed. Called now and then. */
+  /** Repairs an unconfirmed subscription. Called periodically. */
   void repair() {
     StatefulRedisPubSubConnection<String, byte[]> now = connection;
     if (closed || confirmed.get() || !now.isOpen()) {
@@ -104,7 +104,7 @@ public final class Subscription implements AutoCloseable {
     }
   }
 
-  /** Notes that Redis does not know of the subscription, whatever was confirmed. */
+  /** Marks the subscription as lost, even if it was confirmed. */
   void broken() {
     if (confirmed.compareAndSet(true, false)) {
       brokenSinceNanos = redis.nanoTime();
@@ -112,7 +112,7 @@ public final class Subscription implements AutoCloseable {
     }
   }
 
-  /** Virtual thread: connecting blocks. */
+  /** Runs on a virtual thread, because connecting blocks. */
   private void replace() {
     StatefulRedisPubSubConnection<String, byte[]> old = connection;
     try {

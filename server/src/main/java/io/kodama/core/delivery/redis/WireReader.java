@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
- * Reads what {@link WireWriter} wrote. Whatever does not fit throws {@link
- * java.nio.BufferUnderflowException} or {@link IllegalArgumentException}. Not thread-safe.
+ * Reads data written by {@link WireWriter}. Throws {@link java.nio.BufferUnderflowException} or
+ * {@link IllegalArgumentException} on malformed input. Not thread-safe.
  */
 final class WireReader {
 
@@ -56,7 +56,7 @@ final class WireReader {
     return text;
   }
 
-  /** What follows up to a length that stands here, to be read apart. */
+  /** Reads a length prefix and returns a separate reader for that many bytes. */
   WireReader part() {
     int length = length();
     WireReader part = new WireReader(in.slice(in.position(), length));

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.UUID;
 
-/** Writes the parts of an envelope; {@link WireReader} reads them. Not thread-safe. */
+/** Writes the fields of an envelope, which {@link WireReader} reads. Not thread-safe. */
 final class WireWriter {
 
   private byte[] bytes;
@@ -29,7 +29,7 @@ final class WireWriter {
     return this;
   }
 
-  /** Seven bits to a byte, the lowest first; ten bytes at most. */
+  /** Writes seven bits per byte, least significant first, in at most ten bytes. */
   WireWriter varint(long value) {
     reserve(10);
     long rest = value;
@@ -41,7 +41,7 @@ final class WireWriter {
     return this;
   }
 
-  /** Eight bytes, the highest first. */
+  /** Writes eight bytes in big-endian order. */
   WireWriter fixed(long value) {
     reserve(Long.BYTES);
     ByteBuffer.wrap(bytes).putLong(size, value);
@@ -53,7 +53,7 @@ final class WireWriter {
     return fixed(value.getMostSignificantBits()).fixed(value.getLeastSignificantBits());
   }
 
-  /** UTF-8 with its length before it. */
+  /** Writes length-prefixed UTF-8. */
   WireWriter text(String value) {
     byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
     return varint(utf8.length).raw(utf8);

@@ -12,18 +12,19 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The connections of one event loop that watch a room, and what the room said since they were told
- * last. On that loop.
+ * The subscribers of one room's live events on one event loop, and the events not yet delivered to
+ * them. Confined to that loop.
  *
- * <p>A room has a budget of copies a second, those on other loops included. Past it events wait as
- * they do for a slow reader: the newest values are told, what passes is thinned out.
+ * <p>Each room has a budget of copies per second, which includes copies on other loops. Beyond it,
+ * events are buffered as for a slow consumer: retained values are conflated to the newest, and
+ * transient events may be dropped.
  */
 public final class Audience {
 
-  /** What is told in one round: before the next it is known which sockets took it. */
+  /** Bytes delivered per round. Before the next round, it is known which sockets accepted them. */
   private static final int ROUND_BYTES = 32 * 1024;
 
-  /** What waits for its round as it came. */
+  /** Maximum bytes queued unconflated for the next round. */
   private static final int MAX_HEARD_BYTES = 1 << 20;
 
   private final LiveRoom room;
@@ -35,8 +36,8 @@ public final class Audience {
   private int heardBytes;
 
   /**
-   * @param maxCopies a second, and at once
-   * @param maxPassingBytes of events that pass by and wait for the budget
+   * @param maxCopies the copies per second, also used as the burst size
+   * @param maxPassingBytes the maximum bytes of transient events that wait for budget
    */
   Audience(LiveRoom room, int maxCopies, int maxPassingBytes) {
     this.room = room;
@@ -70,7 +71,10 @@ public final class Audience {
     return !heard.isEmpty() || !held.isEmpty();
   }
 
-  /** Who comes later is told how the room stands, and nothing that is older. */
+  /**
+   * Queues an event. It is dropped if there are no subscribers, because a later subscriber receives
+   * only the room's current state.
+   */
   void hear(LiveEvent event) {
     if (places.isEmpty()) {
       return;
@@ -88,10 +92,10 @@ public final class Audience {
     heardBytes = 0;
   }
 
-  /** Takes out the next event; there is one. */
+  /** Removes and returns the next event. There must be one. */
   private LiveEvent next() {
     if (!held.isEmpty()) {
-      return held.next(); // it is older
+      return held.next(); // the backlog holds the older events
     }
     LiveEvent next = heard.remove();
     heardBytes -= next.frame().length;
@@ -99,9 +103,9 @@ public final class Audience {
   }
 
   /**
-   * Tells what was heard, as far as the budget goes.
+   * Delivers queued events within the budget.
    *
-   * @return how many copies were written
+   * @return the number of copies written
    */
   long tell(long now) {
     List<LiveEvent> events = affordable(now);

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Live events of one gateway: what its connections share. Any thread; nothing blocks. */
+/** The live event state shared by all connections of one gateway. Thread-safe and non-blocking. */
 public final class LiveEvents implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(LiveEvents.class);
@@ -41,9 +41,9 @@ public final class LiveEvents implements AutoCloseable {
   private final PeriodicTask sweeping = new PeriodicTask("live rights", SWEEPING, this::sweep);
 
   /**
-   * @param countPeriod how often a changed number of subscribers is published
-   * @param virtualThreads for questions to the store
-   * @param delivered hears of copies that were written to connections
+   * @param countPeriod how often a changed subscriber count is published
+   * @param virtualThreads runs store queries
+   * @param delivered receives the number of copies written to connections
    */
   public LiveEvents(
       LiveBus bus,
@@ -74,9 +74,10 @@ public final class LiveEvents implements AutoCloseable {
   }
 
   /**
-   * For a connection that watches or publishes; on its event loop.
+   * Opens a session for a connection that subscribes or publishes. Call on the connection's event
+   * loop.
    *
-   * @param lastOtherWrite when that loop last wrote anything but events
+   * @param lastOtherWrite returns when that loop last wrote anything other than events
    */
   public LiveSession begin(Outlet outlet, LongSupplier lastOtherWrite) {
     EventLoop loop = outlet.channel().eventLoop();
@@ -86,7 +87,7 @@ public final class LiveEvents implements AutoCloseable {
         loops.computeIfAbsent(loop, one -> new LiveLoop(one, lastOtherWrite, delivered)));
   }
 
-  /** Something about a room or its members changed. */
+  /** Invalidates cached permissions after a room or its members changed. */
   public void changed(RoomId room) {
     rights.changed(room);
   }
@@ -107,16 +108,17 @@ public final class LiveEvents implements AutoCloseable {
     return clock;
   }
 
-  /** Blocks. */
+  /** A blocking permission query. */
   @FunctionalInterface
   interface Question {
     Answer ask(Rights rights) throws InterruptedException;
   }
 
   /**
-   * Asks the store, and hands the answer to the loop: null when the store is away.
+   * Runs a permission query and passes the result to the loop. The result is null if the store is
+   * unavailable.
    *
-   * @param then on the loop
+   * @param then called on the loop
    */
   void ask(Question question, LiveLoop loop, Consumer<@Nullable Answer> then) {
     virtualThreads.execute(
@@ -135,7 +137,10 @@ public final class LiveEvents implements AutoCloseable {
         });
   }
 
-  /** Counts an event into a room; null when it may be, otherwise how long until it may. */
+  /**
+   * Charges one event to the room's rate limit. Returns null if the event is allowed, or else the
+   * time until it would be.
+   */
   @Nullable Duration waitFor(RoomId room) {
     long now = System.nanoTime();
     TokenBucket bucket =
@@ -161,7 +166,7 @@ public final class LiveEvents implements AutoCloseable {
             });
   }
 
-  /** A rate that is whole again is as good as none. */
+  /** Evicts expired permissions, and full token buckets, which are equivalent to new ones. */
   private void sweep() {
     rights.sweep();
     long now = System.nanoTime();

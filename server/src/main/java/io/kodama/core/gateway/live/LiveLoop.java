@@ -14,34 +14,32 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * One event loop's share of live events. Tells its audiences in rounds: what was heard since the
- * last one is written to everybody, then the sockets are flushed, some at a time, so that messages
- * come in between. Between two rounds lies as much time as the last one took: the busier the loop,
- * the more events share a write to a socket. While messages flow, a round also pauses after each
- * slice, which leaves them the processor and makes the round 50 ms longer at most. On that loop,
- * but for {@link #execute}.
+ * Delivers live events on one event loop, in rounds. A round writes the events received since the
+ * previous round to all subscribers, then flushes the sockets in slices so that messages can be
+ * interleaved. The pause between rounds equals the duration of the previous round, so a busier loop
+ * batches more events per socket write. While messages are flowing, a round also pauses after each
+ * slice to leave them CPU time, which extends the round by at most 50 ms. Confined to the loop,
+ * except for {@link #execute}.
  */
 final class LiveLoop {
 
   private static final long SLICE_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
   /**
-   * A loop runs tasks, and those that they give it, for up to a second before it looks at its
-   * sockets and timers. One with a delay, however short, comes after that look.
+   * An event loop runs tasks, including those they submit, for up to a second before it polls its
+   * sockets and timers. A task with any delay, however short, runs after that poll.
    */
   private static final long NEXT_TURN_NANOS = 1;
 
   private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  /** Rooms without a budget are not looked at all the time. */
+  /** Prevents busy polling of rooms that have exhausted their budget. */
   private static final long SHORTEST_PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
-  /**
-   * So events leave seven eighths of a loop's time to messages, unless they would wait too long.
-   */
+  /** Leaves seven eighths of a loop's time to messages, unless events would wait too long. */
   private static final int PAUSES_BESIDE_MESSAGES = 7;
 
-  /** Messages flow where the last one was written less than this ago. */
+  /** Messages count as flowing if the last one was written within this time. */
   private static final long MESSAGES_FLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final EventLoop loop;
@@ -55,15 +53,16 @@ final class LiveLoop {
   private List<Viewer> flushing = new ArrayList<>();
   private int flushed;
 
-  /** Whether a round is under way or waits for its time. */
+  /** Whether a round is running or scheduled. */
   private boolean inRound;
 
   private long roundNanos;
   private long nextRoundNanos;
 
   /**
-   * @param lastOtherWrite when the loop last wrote anything but events, by {@link System#nanoTime}
-   * @param delivered hears of copies that were written
+   * @param lastOtherWrite returns the {@link System#nanoTime} at which the loop last wrote anything
+   *     other than events
+   * @param delivered receives the number of copies written
    */
   LiveLoop(EventLoop loop, LongSupplier lastOtherWrite, LongConsumer delivered) {
     this(loop, lastOtherWrite, delivered, System::nanoTime);
@@ -78,7 +77,7 @@ final class LiveLoop {
     this.nextRoundNanos = nanoTime.getAsLong();
   }
 
-  /** Runs a task on the loop, in the order given. Any thread. */
+  /** Runs a task on the loop, in submission order. Callable from any thread. */
   void execute(Runnable task) {
     tasks.add(task);
     if (called.compareAndSet(false, true)) {
@@ -86,7 +85,7 @@ final class LiveLoop {
     }
   }
 
-  /** The audience has something to tell. */
+  /** Schedules delivery of the pending events. */
   void hasNews(Audience audience) {
     withNews.add(audience);
     beginSoon();
@@ -121,7 +120,7 @@ final class LiveLoop {
       for (Audience audience : telling) {
         copies += audience.tell(now);
         if (audience.hasNews()) {
-          withNews.add(audience); // the rest comes in the next round
+          withNews.add(audience); // the rest is delivered in the next round
         }
       }
       delivered.accept(copies);
@@ -160,7 +159,10 @@ final class LiveLoop {
     }
   }
 
-  /** The pause after a slice of so many sockets: at most their share of the longest one. */
+  /**
+   * Returns the pause after flushing a slice of sockets, capped at the slice's share of the maximum
+   * pause.
+   */
   private long givingWay(long tookNanos, int sockets, long now) {
     if (now - lastOtherWrite.getAsLong() >= MESSAGES_FLOW_NANOS) {
       return 0;
@@ -169,7 +171,10 @@ final class LiveLoop {
     return Math.min(PAUSES_BESIDE_MESSAGES * tookNanos, share);
   }
 
-  /** Where nothing came during a long round, as long a pause would gather nothing either. */
+  /**
+   * Returns the pause between rounds. If nothing arrived during a long round, an equally long pause
+   * would batch nothing either.
+   */
   private static long pauseNanos(long tookNanos, boolean hasMore) {
     long longest = hasMore ? LONGEST_PAUSE_NANOS : LONGEST_PAUSE_NANOS - tookNanos;
     return Math.max(SHORTEST_PAUSE_NANOS, Math.min(tookNanos, longest));
@@ -183,7 +188,7 @@ final class LiveLoop {
         loop.schedule(task, nanos, TimeUnit.NANOSECONDS);
       }
     } catch (RejectedExecutionException e) {
-      // The loop ends with its connections: there is nobody left to tell.
+      // The loop's connections are closed with it, so the task has no recipients.
     }
   }
 }

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * A room that somebody here watches: what it keeps, and its audience on each event loop. Any
- * thread; under its own lock what is kept changes and is handed to the loops in one step, so that
- * whoever comes gets a state and then all that follows it.
+ * A room with live event subscribers on this gateway: its retained values and its subscribers on
+ * each event loop. Thread-safe. Retained values are updated and dispatched to the loops under one
+ * lock, so a new subscriber receives a snapshot followed by every later event.
  */
 public final class LiveRoom {
 
@@ -26,16 +26,16 @@ public final class LiveRoom {
   private final Map<LiveLoop, Audience> audiences = new HashMap<>(4);
   private final Supplier<Audience> newAudience;
 
-  /** Those who hold it; under the lock of the map of all rooms. */
+  /** Guarded by the lock of the map of all rooms. */
   private int holders;
 
-  /** Whether it has been said how the room stands. */
+  /** Whether the bus has delivered the room's initial state. */
   private boolean known;
 
   private int elsewhere;
   private volatile int here;
 
-  /** How many watchers everybody has been told of. */
+  /** The subscriber count that was last sent to subscribers. */
   private int told;
 
   LiveRoom(RoomId roomId, LiveConfig limits) {
@@ -48,17 +48,17 @@ public final class LiveRoom {
     holders++;
   }
 
-  /** Whether nobody holds it any more. */
+  /** Releases a reference and returns true if it was the last. */
   boolean release() {
     return --holders == 0;
   }
 
-  /** Connections here that watch it. */
+  /** Returns the number of subscribers on this gateway. */
   int watchersHere() {
     return here;
   }
 
-  /** Gives a connection its place, and says to it how the room stands. */
+  /** Adds a subscription and sends it the room's current state. */
   synchronized void take(Place place, LiveLoop loop) {
     here++;
     Audience audience = audiences.computeIfAbsent(loop, l -> newAudience.get());
@@ -73,7 +73,7 @@ public final class LiveRoom {
         });
   }
 
-  /** Says again how the room stands, to one who watches it already. */
+  /** Sends the current state again to an existing subscriber. */
   synchronized void repeat(Place place, LiveLoop loop) {
     Audience audience = audiences.get(loop);
     List<LiveEvent> state = state();
@@ -87,8 +87,8 @@ public final class LiveRoom {
   }
 
   /**
-   * What the audience heard before is older than the state that comes now: all of it is told first,
-   * as far as the room's budget goes.
+   * Delivers queued events, within the room's budget, because they are older than the snapshot that
+   * follows.
    */
   private static void catchUp(Audience audience) {
     long told = 1;
@@ -97,7 +97,7 @@ public final class LiveRoom {
     }
   }
 
-  /** On the connection's loop. */
+  /** Runs on the connection's event loop. */
   synchronized void leave(Place place, LiveLoop loop) {
     here--;
     Audience audience = audiences.get(loop);
@@ -108,7 +108,7 @@ public final class LiveRoom {
 
   synchronized void hear(LiveEvent event) {
     if (!known) {
-      return; // how it stands has it too, or comes after it
+      return; // the initial state includes this event or supersedes it
     }
     kept.apply(event, System.nanoTime());
     audiences.forEach(
@@ -120,7 +120,7 @@ public final class LiveRoom {
                 }));
   }
 
-  /** The room stands so; who is here is told what is new to them. */
+  /** Replaces the room's state and sends the differences to local subscribers. */
   synchronized void stand(List<LiveEvent> state, int watchersElsewhere, Instant now) {
     elsewhere = watchersElsewhere;
     boolean isFirst = !known;
@@ -145,7 +145,7 @@ public final class LiveRoom {
     elsewhere = watchers;
   }
 
-  /** Tells everybody how many watch, if that is news. */
+  /** Sends the subscriber count to all subscribers if it has changed. */
   synchronized void tellIfChanged() {
     if (known && here + elsewhere != told) {
       tellWatchers();
@@ -166,7 +166,7 @@ public final class LiveRoom {
 
   private List<LiveEvent> state() {
     if (!known) {
-      return List.of(); // it is told to everybody as soon as it is known
+      return List.of(); // all subscribers receive the state as soon as it is known
     }
     List<LiveEvent> state = new ArrayList<>(kept.list(System.nanoTime()));
     state.add(EventFrames.watchers(roomId, here + elsewhere));

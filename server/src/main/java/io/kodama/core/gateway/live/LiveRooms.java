@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The rooms that somebody on this gateway watches. What happens in others is not heard of. Any
- * thread; nothing blocks.
+ * The rooms that have live event subscribers on this gateway. Events of other rooms are not
+ * received. Thread-safe and non-blocking.
  */
 public final class LiveRooms implements LiveBus.Receiver, AutoCloseable {
 
@@ -25,13 +25,13 @@ public final class LiveRooms implements LiveBus.Receiver, AutoCloseable {
   private final InstantSource clock;
   private final Map<RoomId, LiveRoom> rooms = new ConcurrentHashMap<>();
 
-  /** Held while the bus learns which rooms are wanted, so that the last word is the right one. */
+  /** Serializes bus subscription updates so that the last one reflects the current state. */
   private final ReentrantLock wanting = new ReentrantLock();
 
-  /** Those that the bus was told of. One that came in the place of another is told of anew. */
+  /** The rooms subscribed on the bus. A room object that replaced another is subscribed again. */
   private final Map<RoomId, LiveRoom> wanted = new HashMap<>();
 
-  /** Rooms whose watchers have changed since they were counted. */
+  /** Rooms whose subscriber count has changed since it was last published. */
   private final Set<RoomId> uncounted = ConcurrentHashMap.newKeySet();
 
   private final PeriodicTask counting;
@@ -53,7 +53,7 @@ public final class LiveRooms implements LiveBus.Receiver, AutoCloseable {
     counting.close();
   }
 
-  /** Gives a viewer a place; on its loop. */
+  /** Subscribes a connection to a room. Call on the connection's event loop. */
   Place watch(RoomId roomId, Viewer viewer, LiveLoop loop) {
     LiveRoom room =
         rooms.compute(
@@ -70,7 +70,7 @@ public final class LiveRooms implements LiveBus.Receiver, AutoCloseable {
     return place;
   }
 
-  /** Ends what {@link #watch} began; on the same loop. */
+  /** Cancels a subscription created by {@link #watch}. Call on the same event loop. */
   void leave(RoomId roomId, Place place, LiveLoop loop) {
     place.room().leave(place, loop);
     uncounted.add(roomId);
@@ -80,7 +80,7 @@ public final class LiveRooms implements LiveBus.Receiver, AutoCloseable {
     }
   }
 
-  /** Tells the bus whether events of a room are wanted now. */
+  /** Subscribes to or unsubscribes from the room on the bus, according to its current state. */
   private void want(RoomId roomId) {
     wanting.lock();
     try {

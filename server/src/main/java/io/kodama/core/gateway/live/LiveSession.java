@@ -24,15 +24,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one connection does with live events: the rooms that it watches, and what it publishes. On
- * its event loop.
+ * The live event state of one connection: its subscriptions and the events it publishes. Confined
+ * to the connection's event loop.
  */
 public final class LiveSession {
 
-  /** Events that wait until it is known whether they may be published. */
+  /** Maximum number of events waiting for a permission check. */
   private static final int MAX_WAITING = 500;
 
-  /** Rooms of which it is known whether events may be published there. */
+  /** Maximum number of cached publish permissions. */
   private static final int MAX_RIGHTS = 1_000;
 
   private final Outlet outlet;
@@ -42,13 +42,15 @@ public final class LiveSession {
   private final UserId userId;
   private final TokenBucket rate;
 
-  /** The rooms of the newest list, and the place in each that may be watched. */
+  /**
+   * The rooms of the latest watch request, each with its subscription once permission is granted.
+   */
   private final Map<RoomId, Optional<Place>> watched = new LinkedHashMap<>();
 
   private final Map<RoomId, Answer> rights = new HashMap<>(2);
   private final Deque<ClientFrame.Event> waiting = new ArrayDeque<>(2);
 
-  /** What rooms keep of this connection. */
+  /** The values that rooms retain while this connection is open. */
   private final Map<LiveEvent.Key, LiveEvent> here = new LinkedHashMap<>(2);
 
   private boolean ended;
@@ -67,7 +69,7 @@ public final class LiveSession {
             System.nanoTime());
   }
 
-  /** A list of rooms replaces the one before. */
+  /** Replaces the list of watched rooms. */
   public void watch(ClientFrame.Watch frame) {
     int most = events.limits().rooms();
     if (frame.roomIds().size() > most) {
@@ -107,7 +109,7 @@ public final class LiveSession {
   private void admit(RoomId room, @Nullable Answer answer, Runnable refuse) {
     Optional<Place> place = watched.get(room);
     if (ended || place == null || place.isPresent()) {
-      return; // a newer list wants it no more, or has it
+      return; // a newer request dropped the room or already subscribed to it
     }
     if (answer != null && answer.right() == Right.YES) {
       watched.put(room, Optional.of(events.rooms().watch(room, viewer, loop)));
@@ -125,7 +127,10 @@ public final class LiveSession {
     }
   }
 
-  /** The user is no member any more: only a room that is open to everybody is still watched. */
+  /**
+   * Handles the user's removal from a room. The subscription continues only if the room is open to
+   * all users.
+   */
   public void removedFrom(RoomId room) {
     rights.remove(room);
     if (watched.containsKey(room)) {
@@ -136,7 +141,7 @@ public final class LiveSession {
     }
   }
 
-  /** Publishes an event, after those that came before it. */
+  /** Publishes an event, preserving the order of this connection's events. */
   public void publish(ClientFrame.Event event) {
     long now = System.nanoTime();
     Fault fault = fault(event);
@@ -170,9 +175,9 @@ public final class LiveSession {
   }
 
   /**
-   * Publishes what waits, up to an event of whose room it must be asked first.
+   * Publishes pending events up to the first one that needs a permission query.
    *
-   * @param asked the answer for the first of them, if it was asked for it
+   * @param asked the permission for the first pending event, if it was just queried
    */
   private void proceed(@Nullable Answer asked) {
     Answer answer = asked;
@@ -202,7 +207,7 @@ public final class LiveSession {
 
   private void remember(RoomId room, Answer answer) {
     if (rights.size() == MAX_RIGHTS) {
-      rights.clear(); // they are asked for again
+      rights.clear(); // evicted permissions are queried again
     }
     rights.put(room, answer);
   }
@@ -253,12 +258,15 @@ public final class LiveSession {
     }
   }
 
-  /** The socket takes more, or what had to go first is written. */
+  /**
+   * Resumes writing after the socket has become writable or higher-priority frames have been
+   * written.
+   */
   public void proceed() {
     viewer.proceed();
   }
 
-  /** The connection is gone, and with it what rooms kept of it. */
+  /** Ends the session and removes the values that rooms retained for this connection. */
   public void end() {
     if (!ended) {
       ended = true;

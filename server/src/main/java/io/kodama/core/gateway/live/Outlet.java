@@ -9,18 +9,18 @@ import io.netty.channel.Channel;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A connection, as live events need it. On its event loop. */
+/** The view of a connection that live events need. Confined to the connection's event loop. */
 public interface Outlet {
 
-  /** Not to be written to: {@link #writer} is for that. */
+  /** Returns the channel. Write through {@link #writer}, not to the channel directly. */
   Channel channel();
 
   SocketWriter writer();
 
-  /** Whether it is open and nothing waits to be written to it but events. */
+  /** Returns true if the connection is open and has nothing but events waiting to be written. */
   boolean isFree();
 
-  /** As {@code welcome} calls it. */
+  /** Returns the session id sent in {@code welcome}. */
   String sessionId();
 
   UserId userId();
@@ -28,9 +28,9 @@ public interface Outlet {
   boolean isMember(RoomId room);
 
   /**
-   * Answers a frame with an error about a room.
+   * Responds to a frame with an error about a room.
    *
-   * @param room as the client wrote it
+   * @param room the room id as sent by the client
    */
   void refuse(
       ClientFrame.Live frame,

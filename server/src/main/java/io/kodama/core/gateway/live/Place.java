@@ -1,6 +1,9 @@
 package io.kodama.core.gateway.live;
 
-/** A connection's place in the audience of a room. On its event loop. */
+/**
+ * A connection's subscription to the live events of a room. Confined to the connection's event
+ * loop.
+ */
 final class Place {
 
   private static final int NOWHERE = -1;
@@ -23,7 +26,7 @@ final class Place {
     return room;
   }
 
-  /** Where it stands in the list of its audience. */
+  /** Returns the index in the list of its {@link Audience}. */
   int index() {
     return index;
   }
@@ -36,7 +39,7 @@ final class Place {
     index = newIndex;
   }
 
-  /** It is not taken again. */
+  /** Cancels the subscription permanently. */
   void leave() {
     left = true;
     index = NOWHERE;

@@ -15,34 +15,37 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * Who may watch a room and who may publish there. Answers are good for some seconds, or until
- * something about the room changes. Blocks where it asks the store.
+ * Checks who may subscribe to and publish live events in a room. A result is valid for a few
+ * seconds, or until the room changes. Methods that query the store block.
  */
 public final class Rights {
 
   private static final long LIFE_NANOS = Duration.ofSeconds(10).toNanos();
   private static final int AT_ONCE = 500;
 
-  /** What somebody may do. */
+  /** The outcome of a permission check. */
   enum Right {
     YES,
-    /** The room is there for them, this is not. */
+    /** The user can see the room, but the action is not allowed. */
     NOT_ALLOWED,
-    /** To them there is no such room. */
+    /** The room does not exist or is hidden from the user. */
     NOT_FOUND
   }
 
   /**
-   * An answer.
+   * A timestamped permission.
    *
-   * @param sinceNanos when it was asked for
+   * @param sinceNanos when the query started
    */
   record Answer(Right right, long sinceNanos) {}
 
-  /** Thousands who publish each ask every few seconds: that is a few statements, not thousands. */
+  /**
+   * Combines concurrent queries, so that thousands of publishers that each check every few seconds
+   * cost only a few statements.
+   */
   private final Combiner<Visit, Optional<LiveTerms>> store;
 
-  /** When something about a room changed, for those of the last seconds. */
+  /** The time of the last change of each recently changed room. */
   private final Map<RoomId, Long> changed = new ConcurrentHashMap<>();
 
   Rights(RoomStore rooms) {
@@ -53,7 +56,7 @@ public final class Rights {
     changed.put(room, System.nanoTime());
   }
 
-  /** Forgets changes that no answer is older than. */
+  /** Evicts changes that are older than any valid result. */
   void sweep() {
     long now = System.nanoTime();
     changed.values().removeIf(at -> now - at > 2 * LIFE_NANOS);
@@ -65,7 +68,7 @@ public final class Rights {
         && (change == null || change - answer.sinceNanos() < 0);
   }
 
-  /** Whether somebody may watch a room that they are no member of. */
+  /** Checks whether a non-member may subscribe to a room. */
   Answer toWatch(RoomId room, UserId user) throws InterruptedException {
     return ask(room, user, terms -> isOpen(terms) ? Right.YES : Right.NOT_FOUND);
   }

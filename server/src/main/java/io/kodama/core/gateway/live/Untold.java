@@ -12,9 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Events that could not be told yet, in the order in which they came. Of what a room keeps only the
- * newest value waits. Of what passes the oldest go past a bound, and the next one of their room
- * says how many it missed. Not thread-safe.
+ * Undelivered live events, in arrival order. Retained values are conflated to the newest. Transient
+ * events are bounded in bytes: the oldest are dropped, and the room's next transient event reports
+ * how many were missed. Not thread-safe.
  */
 public final class Untold {
 
@@ -32,14 +32,14 @@ public final class Untold {
     return waiting.isEmpty();
   }
 
-  /** Whether an event that comes now can be told as it is. */
+  /** Returns true if a new event can be sent directly and unmodified. */
   boolean isClear() {
     return waiting.isEmpty() && missed.isEmpty();
   }
 
   void add(LiveEvent event) {
     if (event.keep() != Keep.NO) {
-      waiting.remove(event.key()); // its place is at the end
+      waiting.remove(event.key()); // move it to the end
       waiting.put(event.key(), event);
       return;
     }
@@ -56,7 +56,7 @@ public final class Untold {
     }
   }
 
-  /** Takes out the next event, as it is to be told; there is one. */
+  /** Removes the next event and returns it ready to send. The backlog must not be empty. */
   LiveEvent next() {
     Iterator<LiveEvent> all = waiting.values().iterator();
     LiveEvent event = all.next();
@@ -76,7 +76,7 @@ public final class Untold {
     return dropped == null ? event : EventFrames.addMissed(event, dropped);
   }
 
-  /** Drops all that waits. */
+  /** Drops all pending events. */
   void clear() {
     waiting.clear();
     passing.clear();
@@ -84,7 +84,7 @@ public final class Untold {
     passingBytes = 0;
   }
 
-  /** Drops what waits of a room. */
+  /** Drops the pending events of a room. */
   void forget(RoomId room) {
     missed.remove(room);
     waiting

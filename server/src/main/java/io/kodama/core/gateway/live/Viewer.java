@@ -10,17 +10,17 @@ import io.netty.channel.epoll.EpollChannelOption;
 import java.util.List;
 
 /**
- * Writes events to one connection, as long as it takes them and has no messages to be written; what
- * it does not take waits. On its event loop.
+ * Writes live events to one connection while it is writable and has no messages pending. Other
+ * events go to a backlog. Confined to the connection's event loop.
  */
 final class Viewer {
 
-  /** What is written of a backlog before the socket is asked again. */
+  /** Bytes of backlog written before writability is checked again. */
   private static final int WRITE_BYTES = 32 * 1024;
 
   /**
-   * What the kernel takes beyond what is on its way: a phone in a tunnel is to get the newest value
-   * when it is back, not all that the kernel has stored for it.
+   * Limits unsent data in the kernel. A phone that regains its connection should receive the newest
+   * value instead of everything the kernel has buffered.
    */
   private static final long UNSENT_BYTES = 16 * 1024;
 
@@ -39,7 +39,7 @@ final class Viewer {
   }
 
   /**
-   * @param frames the events as they go to the socket; shared, stays the caller's
+   * @param frames the encoded events; shared, and still owned by the caller
    */
   void tell(ByteBuf frames, List<LiveEvent> events) {
     if (untold.isClear() && writer.isWritable() && outlet.isFree()) {
@@ -50,13 +50,16 @@ final class Viewer {
     }
   }
 
-  /** What this connection alone is told, or what it cannot take now. */
+  /**
+   * Sends events through the backlog. Used for events specific to this connection, and when the
+   * socket is busy.
+   */
   void tell(List<LiveEvent> events) {
     events.forEach(untold::add);
     proceed();
   }
 
-  /** Goes on with what waits, as far as the socket takes it. */
+  /** Writes the backlog while the socket is writable. */
   void proceed() {
     while (!untold.isEmpty() && writer.isWritable() && outlet.isFree()) {
       ByteBuf frames = allocator().ioBuffer(WRITE_BYTES / 4);

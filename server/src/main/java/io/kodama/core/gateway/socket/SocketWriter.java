@@ -11,24 +11,25 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The only way by which bytes go to a client. On the event loop of its connection.
+ * Performs all writes to a client's socket. Confined to the connection's event loop.
  *
- * <p>Mostly one small buffer is flushed to a socket that takes all of it. That one goes straight to
- * the kernel: Netty's pipeline and outbound buffer are a dozen objects for each connection, none of
- * which is in the processor's cache when thousands are written to in a row. Everything else is left
- * to Netty: several buffers, what the socket did not take, failures, TLS and other transports.
+ * <p>The common case is one small buffer that the socket accepts completely. Such a buffer is
+ * written directly to the kernel, because Netty's pipeline and outbound buffer are a dozen objects
+ * per connection, none of them in the CPU cache when thousands of sockets are written in a row.
+ * Netty handles everything else: multiple buffers, partial writes, failures, TLS and other
+ * transports.
  */
 public final class SocketWriter {
 
-  /** What is held does not count towards {@link #isWritable}. */
+  /** Held bytes do not count towards {@link #isWritable}. */
   private static final int MOST_HELD_BYTES = 16 * 1024;
 
   private final Channel channel;
 
-  /** Null where everything has to pass the pipeline. */
+  /** Null if all writes must go through the pipeline. */
   private final @Nullable Socket socket;
 
-  /** Whether Netty is known to have nothing that a write to the socket could overtake. */
+  /** Whether Netty is known to have no pending data that a direct write could overtake. */
   private boolean isDirect;
 
   private @Nullable ByteBuf held;
@@ -43,15 +44,15 @@ public final class SocketWriter {
             : null;
   }
 
-  /** Whether the client has taken enough of what it was sent. */
+  /** Returns true if the client has read enough for more data to be written. */
   public boolean isWritable() {
     return isDirect || channel.isWritable();
   }
 
   /**
-   * Adds to what leaves with the next {@link #flush}, which has to follow.
+   * Buffers frames for the next {@link #flush}, which the caller must invoke.
    *
-   * @param frames released once, and not changed: they may be shared
+   * @param frames released once and never modified, so they may be shared
    */
   public void write(ByteBuf frames) {
     if (isDirect
@@ -70,7 +71,9 @@ public final class SocketWriter {
     flush();
   }
 
-  /** The same for the last frame; completes when the kernel has all. */
+  /**
+   * Writes and flushes the last frame. The future completes when the kernel has accepted all data.
+   */
   public ChannelFuture end(ByteBuf frame) {
     leaveToNetty(0);
     return channel.writeAndFlush(frame);
@@ -93,15 +96,15 @@ public final class SocketWriter {
     }
   }
 
-  /** How many bytes the socket took. */
+  /** Returns the number of bytes that the socket accepted. */
   private int send(ByteBuf frames) {
     if (socket == null || !socket.isOpen()) {
-      return 0; // its number may be another socket's by now
+      return 0; // the file descriptor may have been reused
     }
     try {
       return socket.sendAddress(frames.memoryAddress(), frames.readerIndex(), frames.writerIndex());
     } catch (IOException e) {
-      return 0; // Netty fails too, and closes the channel
+      return 0; // Netty will fail too and close the channel
     }
   }
 

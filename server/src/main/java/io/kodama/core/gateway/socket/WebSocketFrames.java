@@ -7,12 +7,12 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 
 /**
- * The server's side of WebSocket framing (RFC 6455, 5.2): whole, unmasked frames, written straight
- * into the buffer that goes to the socket, so that many frames leave in one write.
+ * Encodes server-side WebSocket frames (RFC 6455, 5.2). Frames are unfragmented and unmasked, and
+ * are written directly into the outgoing buffer so that one write can carry many frames.
  */
 public final class WebSocketFrames {
 
-  /** Most bytes before the payload of a server's frame. */
+  /** Maximum header size of a server frame. */
   public static final int MAX_HEADER_BYTES = 10;
 
   private static final int FINAL = 0x80;
@@ -23,12 +23,12 @@ public final class WebSocketFrames {
 
   private WebSocketFrames() {}
 
-  /** The header of a text frame whose payload follows. */
+  /** Writes the header of a text frame. The caller appends the payload. */
   public static void writeTextHeader(ByteBuf out, int payloadBytes) {
     writeHeader(out, TEXT, payloadBytes);
   }
 
-  /** A text frame, to be shared by many sockets. */
+  /** Returns a text frame that many sockets can share. */
   public static ByteBuf text(byte[] text) {
     ByteBuf frame = Unpooled.directBuffer(MAX_HEADER_BYTES + text.length);
     writeTextHeader(frame, text.length);
@@ -51,7 +51,7 @@ public final class WebSocketFrames {
   }
 
   /**
-   * @param payload what the ping carried; at most 125 bytes, not released
+   * @param payload the payload of the ping, at most 125 bytes; not released
    */
   public static ByteBuf pong(ByteBufAllocator allocator, ByteBuf payload) {
     ByteBuf frame = allocator.buffer(2 + payload.readableBytes());

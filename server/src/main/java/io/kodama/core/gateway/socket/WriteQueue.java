@@ -6,12 +6,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * What waits to be written to one client, bounded in bytes. The same array may wait in many queues.
- * On the event loop of its connection only.
+ * The frames pending for one client, bounded in bytes. Many queues may share the same array.
+ * Confined to the connection's event loop.
  */
 public final class WriteQueue {
 
-  /** A write is closed at this size, so that a large backlog leaves in digestible pieces. */
+  /** Size limit of one write, so that a large backlog is sent in pieces. */
   private static final int WRITE_BYTES = 32 * 1024;
 
   private final int maxBytes;
@@ -23,16 +23,15 @@ public final class WriteQueue {
     this.maxBytes = maxBytes;
   }
 
-  /** From now on several JSON objects may share a frame, separated by line feeds. */
+  /** Allows several JSON objects to share one frame, separated by line feeds. */
   public void mergeFrames() {
     merging = true;
   }
 
   /**
-   * Adds the text of a frame.
+   * Adds the text of a frame. An empty queue accepts any size.
    *
-   * @return false when there is no room for it: the client reads too slowly. An empty write queue
-   *     takes anything.
+   * @return false if the queue is full because the client reads too slowly
    */
   public boolean offer(byte[] text) {
     if (!waiting.isEmpty() && bytes + text.length > maxBytes) {
@@ -47,12 +46,14 @@ public final class WriteQueue {
     return waiting.isEmpty();
   }
 
-  /** Bytes of text that wait. */
+  /** Returns the number of pending text bytes. */
   public int bytes() {
     return bytes;
   }
 
-  /** Takes out what can be written at once, as WebSocket frames; the write queue is not empty. */
+  /**
+   * Removes the data for one write and returns it as WebSocket frames. The queue must not be empty.
+   */
   public ByteBuf next(ByteBufAllocator allocator) {
     int count = 0;
     int textBytes = 0;

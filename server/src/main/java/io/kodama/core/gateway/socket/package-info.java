@@ -1,4 +1,4 @@
-/** What goes to a client's socket: WebSocket frames, and the queue of those that wait. */
+/** Output to a client's socket: WebSocket framing and the write queue. */
 @NullMarked
 package io.kodama.core.gateway.socket;
 

@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * The ingest log of the embedded composition: one bounded queue per partition, both sides in one
- * object. Receipts complete on the thread that settles, closes or sweeps; what hangs on them must
- * be short.
+ * The in-process ingest log, with one bounded queue per partition. Implements both the producer and
+ * the consumer side. Receipts complete on the thread that settles, closes or expires them, so
+ * dependent actions must be short.
  */
 public final class MemoryIngestLog implements IngestLog, IngestSource {
 
@@ -75,9 +75,9 @@ public final class MemoryIngestLog implements IngestLog, IngestSource {
   }
 
   /**
-   * Refuses appends from now on. What is queued is still read while a reader is open, at most for
-   * the receipt timeout; what is left then is answered busy and forgotten. So: close the log first,
-   * the worker after it.
+   * Rejects further appends. An open reader can still consume queued drafts, for at most the
+   * receipt timeout. The remaining drafts then complete as busy and are discarded. Close the log
+   * before the worker.
    */
   @Override
   public void close() {

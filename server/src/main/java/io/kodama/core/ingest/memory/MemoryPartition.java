@@ -26,12 +26,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One partition's queue. All state is under one lock; receipts are completed outside it. */
+/**
+ * The queue of one partition. A single lock guards all state; receipts are completed outside it.
+ */
 final class MemoryPartition {
 
   private static final Logger LOG = LoggerFactory.getLogger(MemoryPartition.class);
 
-  /** What a draft takes in memory beside its text, about. */
+  /** Approximate memory use of a draft, excluding its text. */
   private static final int DRAFT_OVERHEAD_BYTES = 200;
 
   private final IngestConfig config;
@@ -40,7 +42,7 @@ final class MemoryPartition {
   private final Condition arrived = lock.newCondition();
   private final Condition settled = lock.newCondition();
 
-  /** One reader at a time: the others wait here. */
+  /** Admits one reader at a time. */
   private final Semaphore active = new Semaphore(1, true);
 
   private final Deque<Entry> waiting = new ArrayDeque<>();
@@ -54,7 +56,7 @@ final class MemoryPartition {
     this.metrics = metrics;
   }
 
-  /** A draft and its promise. */
+  /** A queued draft and its pending receipt. */
   private record Entry(
       Draft draft, int size, long sinceNanos, CompletableFuture<Receipt> receipt) {}
 
@@ -112,8 +114,9 @@ final class MemoryPartition {
   }
 
   /**
-   * Answers busy to those that wait too long. They stay queued: dropping one would let a later
-   * draft of the same sender overtake it. They may still be stored, once, as after any retry.
+   * Completes timed-out receipts as busy. Their drafts stay queued, because dropping one would let
+   * a later draft of the same sender overtake it. They may still be stored, once, as after any
+   * retry.
    */
   void expire() {
     List<Entry> late = new ArrayList<>();
@@ -142,7 +145,10 @@ final class MemoryPartition {
     }
   }
 
-  /** Waits for the open reader to settle what is queued, then answers busy to the rest. */
+  /**
+   * Waits for the open reader to settle the queued drafts, then completes the remaining receipts as
+   * busy.
+   */
   void drain(long deadlineNanos) {
     List<Entry> left = new ArrayList<>();
     Receipt.Busy busy;
@@ -229,7 +235,7 @@ final class MemoryPartition {
     }
   }
 
-  /** What one reader holds; batches of a reader are settled in the order they were taken. */
+  /** A batch held by a reader. Batches are settled in the order in which they were polled. */
   private final class Batch implements IngestBatch {
 
     private final Reader holder;
@@ -281,8 +287,8 @@ final class MemoryPartition {
     }
 
     /**
-     * There is no queue to park it in; its sender hears the refusal in place of an ack, and the log
-     * keeps the reason.
+     * There is no dead-letter queue here. The sender receives an error instead of an ack, and the
+     * reason is logged.
      */
     private void refuse(Entry entry, Refused refused) {
       if (refused.reason() == Refusal.UNSTORABLE) {

@@ -1,6 +1,6 @@
 /**
- * Adapter: the ingest log within one process. A draft is durable when its transaction is committed,
- * so nothing is lost.
+ * The in-process ingest log. A draft counts as durable only when its transaction has committed, so
+ * no acknowledged message is lost.
  */
 @NullMarked
 package io.kodama.core.ingest.memory;

@@ -30,11 +30,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The nodes of the broker and how to connect to them. Any thread.
+ * Opens connections to the nodes of a RabbitMQ cluster. Thread-safe.
  *
- * <p>Each connection has two daemon threads of the client's own, for reading and for heartbeats;
- * the one that reads hands frames to readers. The client's own recovery is off: it would forget
- * what was not confirmed.
+ * <p>The client library runs two daemon threads per connection, one for reading and one for
+ * heartbeats. The reading thread passes frames to consumers. Automatic recovery is disabled because
+ * it loses track of unconfirmed publishes.
  */
 final class Broker {
 
@@ -43,7 +43,7 @@ final class Broker {
   private static final int HANDSHAKE_TIMEOUT_MILLIS = 5000;
   private static final int CALL_TIMEOUT_MILLIS = 10_000;
 
-  /** A silent peer is given up after two of these. */
+  /** An unresponsive peer is disconnected after two intervals. */
   private static final int HEARTBEAT_SECONDS = 10;
 
   private static final ExecutorService READERS = new SameThread();
@@ -55,8 +55,8 @@ final class Broker {
 
   /**
    * @param urls {@code amqp[s]://user:password@host:port[/vhost]}
-   * @param name what RabbitMQ shows this process as
-   * @throws UnusableBrokerException when a URL is none
+   * @param name the client name that RabbitMQ shows for this process
+   * @throws UnusableBrokerException if a URL is invalid
    */
   Broker(List<String> urls, String name) {
     this(urls, name, new HostLookup());
@@ -70,11 +70,11 @@ final class Broker {
   }
 
   /**
-   * Tries each node once, the one behind the last tried first. One whose name nobody answers for is
-   * left out.
+   * Tries each node once, in round-robin order. Nodes whose host name does not resolve are skipped.
    *
-   * @param purpose told to RabbitMQ for its list of connections
-   * @throws IOException when none answers; the others' failures are suppressed in the last one's
+   * @param purpose shown in RabbitMQ's connection list
+   * @throws IOException if no node is reachable; earlier failures are attached to the last as
+   *     suppressed exceptions
    */
   Line connect(String purpose) throws IOException {
     IOException failure = new IOException("rabbit.urls is empty");
@@ -122,11 +122,12 @@ final class Broker {
     try {
       node.setUri(complete(new URI(url)));
       if (node.isSSL()) {
-        node.useSslProtocol(SSLContext.getDefault()); // the client's own would trust anybody
+        node.useSslProtocol(
+            SSLContext.getDefault()); // the library's default trusts any certificate
         node.enableHostnameVerification();
       }
     } catch (URISyntaxException | IllegalArgumentException e) {
-      // The cause would tell the password.
+      // Omit the cause, which would reveal the password.
       throw new UnusableBrokerException(
           "rabbit.urls: one of them is not of the form amqp://user:password@host:port", null);
     } catch (NoSuchAlgorithmException e) {
@@ -145,7 +146,10 @@ final class Broker {
     return node;
   }
 
-  /** Left to itself the client fills what is missing with localhost and its default user. */
+  /**
+   * Requires a host and a user. The client library would otherwise default to localhost and its
+   * default user.
+   */
   private static URI complete(URI uri) {
     if (uri.getHost() == null || uri.getUserInfo() == null) {
       throw new IllegalArgumentException("no host or no user");
@@ -153,7 +157,7 @@ final class Broker {
     return uri;
   }
 
-  /** Frames go to readers on the thread that read them from the socket: all they do is to queue. */
+  /** Runs consumers on the thread that read the frame from the socket. They only enqueue it. */
   private static final class SameThread extends AbstractExecutorService {
 
     @Override
@@ -185,7 +189,7 @@ final class Broker {
     }
   }
 
-  /** Who uses a connection says when it is lost; the client need not. */
+  /** Logs connection loss at debug level only, because the user of the connection reports it. */
   private static final class QuietLoss extends DefaultExceptionHandler {
 
     @Override

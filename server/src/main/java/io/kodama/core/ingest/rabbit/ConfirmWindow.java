@@ -18,30 +18,30 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The drafts of one partition that wait to be durable: one frame that is not confirmed yet, and
- * behind it those that came since, which make the next frame. So a frame is as large as the traffic
- * since the last: one draft when it is quiet, hundreds when it is not. How long the next gathers is
- * for {@link PublishingSession#pause} to say.
+ * The drafts of one partition that are not yet durable: one unconfirmed frame, followed by the
+ * drafts that will form the next frame. A frame therefore holds the traffic since the previous one,
+ * from a single draft when idle to hundreds under load. {@link PublishingSession#pause} decides how
+ * long the next frame accumulates.
  *
- * <p>One frame at a time, because order must hold whatever the broker answers: were a second frame
- * on its way when the first is refused, the second would be first. It costs a draft the rest of the
- * confirm before its own, half a round trip in the mean, and costs no throughput: under load frames
- * grow instead.
+ * <p>Only one frame is in flight, so that order holds whatever the broker responds: if a second
+ * frame were in flight when the first is rejected, it would overtake the first. A draft must wait
+ * for the rest of the previous confirm, half a round trip on average. Throughput is unaffected,
+ * because frames grow under load.
  *
- * <p>Bounded by {@link IngestConfig#windowDrafts}, {@link IngestConfig#windowBytes} and the age of
- * what waits, {@link IngestConfig#shedAfter}; past any, busy. A draft answered busy by {@link
- * #expire} stays and counts until it is confirmed: forgetting it would let a later one of the same
- * sender overtake it.
+ * <p>The window is bounded by {@link IngestConfig#windowDrafts}, {@link IngestConfig#windowBytes}
+ * and the age of its oldest draft, {@link IngestConfig#shedAfter}. Beyond any of these, appends
+ * complete as busy. A draft that {@link #expire} completes as busy stays in the window until it is
+ * confirmed, because dropping it would let a later draft of the same sender overtake it.
  *
- * <p>Knows nothing of AMQP. Any thread; short locks, receipts are completed outside of them on the
- * calling thread.
+ * <p>Independent of AMQP. Thread-safe. Locks are held briefly, and receipts are completed outside
+ * them on the calling thread.
  */
 public final class ConfirmWindow {
 
   private static final Duration MIN_PAUSE = Duration.ofMillis(50);
   private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
 
-  /** A draft and its promise. */
+  /** An encoded draft and its pending receipt. */
   private static final class Entry {
 
     private final byte[] draft;
@@ -54,7 +54,7 @@ public final class ConfirmWindow {
     }
   }
 
-  /** Drafts that travel together. The same object through every attempt to publish it. */
+  /** Drafts that are published together. The same object is used for every attempt. */
   static final class Frame {
 
     private final List<Entry> entries;
@@ -69,7 +69,7 @@ public final class ConfirmWindow {
       return entries.size();
     }
 
-    /** What is published, made anew at each call. */
+    /** Encodes the message body. The result is not cached. */
     byte[] body() {
       return FrameCodec.frame(entries.stream().map(entry -> entry.draft).toList());
     }
@@ -83,15 +83,15 @@ public final class ConfirmWindow {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition emptied = lock.newCondition();
 
-  /** Behind the frame. */
+  /** The drafts queued behind the frame. */
   private final Deque<Entry> waiting = new ArrayDeque<>();
 
   private @Nullable Frame frame;
 
-  /** Whether the frame was given out and its fate is open. */
+  /** Whether the frame is in flight. */
   private boolean published;
 
-  /** When the frame was given out last; if it was refused, when it may be given out again. */
+  /** When the frame was last published or, after a rejection, when it may be published again. */
   private long frameNanos;
 
   private int drafts;
@@ -99,7 +99,7 @@ public final class ConfirmWindow {
   private boolean closed;
 
   /**
-   * @param ready called, on the appending or confirming thread, when {@link #next} may have a frame
+   * @param ready called on the appending or confirming thread when {@link #next} may have a frame
    * @param nanoTime {@link System#nanoTime}
    */
   ConfirmWindow(IngestConfig config, Metrics metrics, Runnable ready, LongSupplier nanoTime) {
@@ -109,7 +109,7 @@ public final class ConfirmWindow {
     this.nanoTime = nanoTime;
   }
 
-  /** Takes a draft in, or answers busy at once. */
+  /** Queues a draft, or completes immediately as busy. */
   CompletableFuture<Receipt> append(byte[] draft) {
     Entry entry = new Entry(draft, nanoTime.getAsLong());
     boolean first;
@@ -132,7 +132,7 @@ public final class ConfirmWindow {
     return entry.receipt;
   }
 
-  /** The frame to publish now, if there is one; the caller then says what became of it. */
+  /** Returns the frame to publish now, or null. The caller must report its outcome. */
   @Nullable Frame next() {
     lock.lock();
     try {
@@ -150,13 +150,13 @@ public final class ConfirmWindow {
     }
   }
 
-  /** The frame is durable. */
+  /** Marks the frame as durable and completes its receipts. */
   void confirmed(Frame confirmed) {
     boolean more;
     lock.lock();
     try {
       if (!confirmed.equals(frame)) {
-        return; // confirmed before, on an earlier connection
+        return; // already confirmed on an earlier connection
       }
       frame = null;
       published = false;
@@ -182,8 +182,8 @@ public final class ConfirmWindow {
   }
 
   /**
-   * The broker would not take the frame: it is given out again after a pause, at the next call of
-   * {@link #next} from then on, for which nobody is told.
+   * Handles a rejection by the broker. {@link #next} returns the frame again after a backoff. No
+   * callback signals the end of the backoff, so the caller must poll.
    */
   void refused(Frame refused) {
     lock.lock();
@@ -197,7 +197,10 @@ public final class ConfirmWindow {
     }
   }
 
-  /** The connection is lost, and with it the answer: the frame may be given out again at once. */
+  /**
+   * Handles a lost connection, and with it a lost confirm. The frame may be published again
+   * immediately.
+   */
   void lost() {
     lock.lock();
     try {
@@ -208,7 +211,7 @@ public final class ConfirmWindow {
     }
   }
 
-  /** Whether the published frame has waited longer than this for its confirm. */
+  /** Returns true if the in-flight frame has waited longer than the timeout for its confirm. */
   boolean isStuck(Duration confirmTimeout) {
     lock.lock();
     try {
@@ -218,7 +221,7 @@ public final class ConfirmWindow {
     }
   }
 
-  /** Answers busy to those that wait too long. They stay in the window. */
+  /** Completes timed-out receipts as busy. Their drafts stay in the window. */
   void expire() {
     List<Entry> late;
     Receipt.Busy busy;
@@ -233,7 +236,7 @@ public final class ConfirmWindow {
     late.forEach(entry -> entry.receipt.complete(busy));
   }
 
-  /** From now on busy to everything new. */
+  /** Completes all further appends as busy. */
   void close() {
     lock.lock();
     try {
@@ -243,7 +246,7 @@ public final class ConfirmWindow {
     }
   }
 
-  /** Waits until everything is confirmed, or until the deadline. */
+  /** Waits until all drafts are confirmed or the deadline passes. */
   void awaitEmpty(long deadlineNanos) throws InterruptedException {
     lock.lock();
     try {
@@ -256,7 +259,10 @@ public final class ConfirmWindow {
     }
   }
 
-  /** Answers busy to everything left and forgets it. What was published may still arrive. */
+  /**
+   * Completes all remaining receipts as busy and discards their drafts. A published frame may still
+   * reach the log.
+   */
   void abandon() {
     List<Entry> left;
     Receipt.Busy busy;
@@ -277,7 +283,7 @@ public final class ConfirmWindow {
     left.forEach(entry -> entry.receipt.complete(busy));
   }
 
-  /** Drafts in the window. */
+  /** Returns the number of drafts in the window. */
   int depth() {
     lock.lock();
     try {
@@ -287,7 +293,7 @@ public final class ConfirmWindow {
     }
   }
 
-  /** Whether what waits behind the frame fills the next. */
+  /** Returns true if enough drafts are queued to fill the next frame. */
   boolean fillsFrame() {
     lock.lock();
     try {
@@ -297,7 +303,7 @@ public final class ConfirmWindow {
     }
   }
 
-  /** How long the oldest draft has been in the window. */
+  /** Returns how long the oldest draft has been in the window. */
   double ageSeconds() {
     lock.lock();
     try {
@@ -312,7 +318,7 @@ public final class ConfirmWindow {
     return oldest == null ? 0 : now - oldest.sinceNanos;
   }
 
-  /** Makes a frame of what waits, within the bounds of a frame but at least of one draft. */
+  /** Builds a frame from queued drafts, within the frame limits but with at least one draft. */
   private @Nullable Frame fill() {
     List<Entry> entries = new ArrayList<>(Math.min(waiting.size(), config.frameDrafts()));
     int size = 0;
@@ -331,7 +337,7 @@ public final class ConfirmWindow {
     return new Frame(entries, size);
   }
 
-  /** Oldest first. */
+  /** Returns all entries, oldest first. */
   private Stream<Entry> entries() {
     return Stream.concat(
         Stream.ofNullable(frame).flatMap(f -> f.entries.stream()), waiting.stream());

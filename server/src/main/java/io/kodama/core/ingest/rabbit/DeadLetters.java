@@ -19,25 +19,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Parks what cannot become a message in the queue {@code kodama.dead}, for an operator to see and
- * to put back. Any thread; blocks until the broker has confirmed it, at most some ten seconds.
- * Rare, so each call uses a channel of its own, on a connection that is opened with the first: one
- * that publishes may be stopped by the broker, and the one that reads must not be.
+ * Publishes drafts that cannot be stored to the dead-letter queue {@code kodama.dead}, where an
+ * operator can inspect and requeue them. Thread-safe. Blocks until the broker confirms, for about
+ * ten seconds at most. Calls are rare, so each uses a new channel. The connection is dedicated and
+ * opened lazily, because the broker may block a publishing connection and must not block the
+ * reading one.
  *
- * <p>A message's body is a frame: one draft, or the frame that cannot be read, as it was. Its
- * headers:
+ * <p>The message body is a frame with one draft, or the unreadable frame unchanged. Its headers:
  *
- * <table>
- * <caption>Headers</caption>
- * <tr><td>{@code reason}<td>{@code UNSTORABLE} or {@code UNREADABLE}
- * <tr><td>{@code detail}<td>what the database said, or what is wrong with the frame; at most 1,000
- *     characters
- * <tr><td>{@code queue}<td>where it came from, and may be put back to
- * <tr><td>{@code room_id}, {@code user_id}, {@code client_id}<td>of a draft
- * </table>
+ * <table> <caption>Headers</caption> <tr><td>{@code reason}<td>{@code UNSTORABLE} or {@code
+ * UNREADABLE} <tr><td>{@code detail}<td>the database error or decoding error; at most 1,000
+ * characters <tr><td>{@code queue}<td>the source queue, to which it may be returned <tr><td>{@code
+ * room_id}, {@code user_id}, {@code client_id}<td>set for a draft </table>
  *
- * <p>What is parked is parked at least once: a reader that dies between parking and acknowledging
- * leaves it to the next to park it again.
+ * <p>Delivery is at least once: if a reader dies between dead-lettering and acknowledging, the next
+ * reader dead-letters the same draft again.
  */
 public final class DeadLetters implements AutoCloseable {
 
@@ -58,9 +54,9 @@ public final class DeadLetters implements AutoCloseable {
   }
 
   /**
-   * Parks a refused draft.
+   * Dead-letters a rejected draft.
    *
-   * @throws IOException when it is not known to be parked
+   * @throws IOException if the broker did not confirm it
    */
   void park(Refused refused, int partition) throws IOException, InterruptedException {
     Draft draft = refused.draft();
@@ -81,9 +77,9 @@ public final class DeadLetters implements AutoCloseable {
   }
 
   /**
-   * Parks a frame that cannot be read.
+   * Dead-letters an unreadable frame.
    *
-   * @throws IOException when it is not known to be parked
+   * @throws IOException if the broker did not confirm it
    */
   void park(byte[] frame, String detail, int partition) throws IOException, InterruptedException {
     publish(headers("UNREADABLE", detail, partition), frame);

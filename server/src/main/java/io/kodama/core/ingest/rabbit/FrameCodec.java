@@ -18,12 +18,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The form of drafts in the log. Stateless; any thread.
+ * Encodes and decodes the drafts in the log. Stateless and thread-safe.
  *
  * <pre>
  * frame     = version:u8 draft+
- * draft     = length:varint roomId:i64 userId:i64 clientId:2×i64 acceptedAt:i64 type:text content:text
- *             origin placement?
+ * draft     = length:varint roomId:i64 userId:i64 clientId:2×i64 acceptedAt:i64
+ *             type:text content:text origin placement?
  * origin    = 0:u8 | 1:u8 gatewayId:text connectionId:i64
  * placement = flags:u8 quoteSeq:i64? threadSeq:i64? files? buttons?
  * files     = count:u8 fileId:i64+
@@ -31,20 +31,19 @@ import org.jspecify.annotations.Nullable;
  * text      = length:varint UTF-8
  * </pre>
  *
- * <p>A plain message has no placement. Its flags say whether it has a quote (1), stands in a thread
- * (2), in the room too (4), is quiet (8), has files (16), and buttons (32). The style of a button
- * is its place in the enum from 1, or 0 for none.
+ * <p>A plain message has no placement. The flags are: has a quote (1), is in a thread (2), is also
+ * shown in the room (4), is quiet (8), has files (16), and has buttons (32). A button's style is
+ * its 1-based position in the enum, or 0 for none.
  *
- * <p>Numbers are big-endian; {@code acceptedAt} is in milliseconds since 1970; a varint has seven
- * bits in each byte, the lowest first, the high bit set in all but the last. What follows the
- * placement within a draft's length is left unread: a field may be added there under the same
- * version, when readers that do not know it may ignore it. Any other change is a new version, and
- * readers of it are started before writers of it: a frame in a version that a reader does not know
- * is parked.
+ * <p>Numbers are big-endian, and {@code acceptedAt} is in epoch milliseconds. A varint has seven
+ * bits per byte, least significant first, with the high bit set in all bytes but the last. Bytes
+ * after the placement within a draft's length are ignored, so a field that older readers can safely
+ * ignore may be added there under the same version. Any other change needs a new version, whose
+ * readers must be deployed before its writers: a frame with an unknown version is dead-lettered.
  */
 public final class FrameCodec {
 
-  /** The version written. */
+  /** The format version that is written. */
   static final byte VERSION = 1;
 
   private static final int HAS_QUOTE = 1;
@@ -57,19 +56,19 @@ public final class FrameCodec {
   private static final int FIXED_BYTES = 5 * Long.BYTES;
   private static final int MAX_VARINT_BYTES = 5;
 
-  /** What a frame turned out to hold. */
+  /** The result of decoding a frame. */
   sealed interface Decoded {
 
-    /** At least one, in order. */
+    /** One or more drafts, in order. */
     record Drafts(List<Draft> drafts) implements Decoded {}
 
-    /** Not a frame that this version of the server knows. */
+    /** The frame is malformed or has an unknown version. */
     record Unreadable(String reason) implements Decoded {}
   }
 
   private FrameCodec() {}
 
-  /** A draft's part of a frame; its texts hold no lone surrogates. */
+  /** Encodes one draft of a frame. Its strings must not contain unpaired surrogates. */
   static byte[] encode(Draft draft) {
     byte[] type = draft.messageType().getBytes(StandardCharsets.UTF_8);
     byte[] content = draft.content().getBytes(StandardCharsets.UTF_8);
@@ -165,7 +164,7 @@ public final class FrameCodec {
     }
   }
 
-  /** A frame of parts made by {@link #encode}. */
+  /** Builds a frame from drafts encoded by {@link #encode}. */
   static byte[] frame(Collection<byte[]> parts) {
     int length = 1;
     for (byte[] part : parts) {
@@ -176,7 +175,7 @@ public final class FrameCodec {
     return out.array();
   }
 
-  /** Reads whatever a message of the log holds; never throws. */
+  /** Decodes the body of a log message. Never throws. */
   static Decoded decode(byte[] frame) {
     if (frame.length < 2) {
       return new Decoded.Unreadable("no drafts in it");

@@ -8,8 +8,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One open connection, with a grip on its socket: the client's own ways to close wait for a writer
- * that a silent broker holds up. Any thread.
+ * An open RabbitMQ connection together with its socket. The socket allows a forced close, because
+ * the client library's close methods wait for a writer that an unresponsive broker can block.
+ * Thread-safe.
  */
 record Line(Connection connection, Socket socket) {
 
@@ -19,12 +20,14 @@ record Line(Connection connection, Socket socket) {
     return connection.isOpen();
   }
 
-  /** Where the broker is; holds no secret. */
+  /** Returns the broker's address, without credentials. */
   String address() {
     return socket.getInetAddress().getHostAddress() + ":" + socket.getPort();
   }
 
-  /** What was first wrong: the client wraps it, often without a message. */
+  /**
+   * Returns the message of the root cause. The client library wraps it, often without a message.
+   */
   static String why(Throwable failure) {
     Throwable cause = failure.getCause();
     return cause == null || failure instanceof UnusableBrokerException
@@ -32,7 +35,7 @@ record Line(Connection connection, Socket socket) {
         : why(cause);
   }
 
-  /** A new channel. */
+  /** Opens a new channel. */
   Channel channel() throws IOException {
     @Nullable Channel channel = connection.createChannel();
     if (channel == null) {
@@ -41,7 +44,7 @@ record Line(Connection connection, Socket socket) {
     return channel;
   }
 
-  /** Ends it at once; whoever reads or writes on it fails. Does not wait. */
+  /** Closes the socket asynchronously. Pending reads and writes fail. */
   void cut() {
     Thread.ofVirtual()
         .name("rabbit-cut")
@@ -50,12 +53,15 @@ record Line(Connection connection, Socket socket) {
               try {
                 socket.close();
               } catch (IOException e) {
-                // It is gone either way: that is all that is wanted.
+                // The socket is unusable either way.
               }
             });
   }
 
-  /** Ends it in order when the broker answers, by force when not within two seconds. */
+  /**
+   * Closes the connection gracefully, or forcibly if the broker does not respond within two
+   * seconds.
+   */
   void close() {
     Thread closing =
         Thread.ofVirtual()

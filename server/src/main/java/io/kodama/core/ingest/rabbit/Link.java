@@ -16,8 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A connection that is made when first asked for, shared by all who ask, and made again when asked
- * for after it was lost. Any thread.
+ * A shared connection that is opened on first use and reopened on demand after a loss. Thread-safe.
  */
 final class Link implements AutoCloseable {
 
@@ -39,9 +38,9 @@ final class Link implements AutoCloseable {
   }
 
   /**
-   * The open connection; blocks while no node answers.
+   * Returns the open connection. Blocks while no node is reachable.
    *
-   * @throws ReaderClosedException when closed, also while waiting
+   * @throws ReaderClosedException if closed, including while waiting
    */
   Line open() throws InterruptedException {
     lock.lockInterruptibly();
@@ -72,17 +71,17 @@ final class Link implements AutoCloseable {
     }
   }
 
-  /** The open connection, if there is one. */
+  /** Returns the open connection, if there is one. */
   Optional<Line> current() {
     return Optional.ofNullable(line).filter(Line::isOpen);
   }
 
-  /** Ends the connection: it does not answer. Whoever uses it fails. */
+  /** Forcibly closes an unresponsive connection. Operations in progress fail. */
   void cut() {
     current().ifPresent(Line::cut);
   }
 
-  /** Idempotent; does not wait for an attempt to connect, which then comes to nothing. */
+  /** Idempotent. Does not wait for a connection attempt in progress, whose result is discarded. */
   @Override
   public void close() {
     closed = true;

@@ -23,12 +23,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The writing side: a window for each partition, and one connection at a time to publish on.
+ * The producer side of the RabbitMQ log: one window per partition, and one publishing connection at
+ * a time.
  *
- * <p>Two threads: {@code ingest-publisher} connects and publishes, again and again, in straight
- * lines, and may be held up by the broker; {@code ingest-timer} is never held up and answers busy
- * when a receipt takes too long. It also gives up a connection on which a confirm takes half as
- * long as a receipt may: another node may be better off, and the other half is left to it.
+ * <p>Uses two threads. {@code ingest-publisher} connects and publishes in a blocking loop and may
+ * be stalled by the broker. {@code ingest-timer} never blocks and completes timed-out receipts as
+ * busy. It also closes a connection on which a confirm takes half the receipt timeout, which leaves
+ * the other half for trying another node.
  */
 public final class Publisher implements AutoCloseable {
 
@@ -60,11 +61,11 @@ public final class Publisher implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * Connects once.
+   * Makes one attempt to connect.
    *
    * @param nanoTime {@link System#nanoTime}
-   * @throws IOException when no node answers as it should
-   * @throws UnusableBrokerException when the log in the broker has other partitions
+   * @throws IOException if no node is usable
+   * @throws UnusableBrokerException if the log in the broker has a different partition count
    */
   Publisher(
       Broker broker, Topology topology, IngestConfig config, Metrics metrics, LongSupplier nanoTime)
@@ -92,7 +93,7 @@ public final class Publisher implements AutoCloseable {
     timer.scheduleWithFixedDelay(this::tick, millis, millis, TimeUnit.MILLISECONDS);
   }
 
-  /** Any thread, never blocks. */
+  /** Thread-safe and non-blocking. */
   CompletableFuture<Receipt> append(int partition, byte[] draft) {
     return windows.get(partition).append(draft);
   }
@@ -102,12 +103,12 @@ public final class Publisher implements AutoCloseable {
     return !closed && now.isOpen() && !now.isBlocked();
   }
 
-  /** The open connection, if there is one. */
+  /** Returns the open connection, if there is one. */
   Optional<Line> line() {
     return Optional.of(session.line()).filter(Line::isOpen);
   }
 
-  /** Drafts that wait for their receipt. */
+  /** Returns the number of drafts awaiting a receipt. */
   int depth() {
     return windows.stream().mapToInt(ConfirmWindow::depth).sum();
   }
@@ -117,8 +118,8 @@ public final class Publisher implements AutoCloseable {
   }
 
   /**
-   * Refuses what is new, waits for the confirms of the rest for as long as a receipt may take, then
-   * answers busy to what is left. Not twice.
+   * Rejects new drafts, waits up to the receipt timeout for outstanding confirms, then completes
+   * the rest as busy. Must be called only once.
    */
   @Override
   public void close() {
@@ -148,13 +149,13 @@ public final class Publisher implements AutoCloseable {
         }
       }
     } catch (InterruptedException e) {
-      // Closed: there is nothing to tell anybody, and the thread ends.
+      // The publisher was closed, so the thread ends.
     }
   }
 
   /**
-   * Publishes until the session ends, and tells why it did. Whatever goes wrong ends the session
-   * and not the thread, without which nobody's message would ever be taken again.
+   * Publishes until the session ends and returns the reason. A failure ends only the session, never
+   * the thread, without which no message could be accepted again.
    */
   private String publishWhileOpen(PublishingSession current) throws InterruptedException {
     try {
@@ -194,7 +195,7 @@ public final class Publisher implements AutoCloseable {
       }
     }
     if (closed) {
-      session.line().cut(); // nobody else knows of it
+      session.line().cut(); // close() did not see this session
     }
   }
 
@@ -222,7 +223,7 @@ public final class Publisher implements AutoCloseable {
         LOG.warn("RabbitMQ at {} confirms nothing; another node is tried", address());
         now.line().cut();
       }
-      work.release(); // for frames that wait because they were refused
+      work.release(); // retry rejected frames whose backoff has elapsed
     } catch (RuntimeException | Error e) {
       job.failed(e);
     }

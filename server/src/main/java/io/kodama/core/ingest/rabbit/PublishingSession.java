@@ -21,20 +21,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection's worth of publishing: a channel with confirms for each partition. Ends with the
- * first failure of any of them; the next session publishes again what this one had not confirmed.
+ * Publishes on one connection, with one confirm-mode channel per partition. The session ends when
+ * any channel fails; the next session republishes the unconfirmed frames.
  *
- * <p>{@link #publish} is called by the publisher's thread and blocks while the socket takes no
- * more. Answers come on the I/O thread of the connection, on which receipts are completed.
+ * <p>The publisher's thread calls {@link #publish}, which blocks while the socket is full. Confirms
+ * arrive, and receipts are completed, on the connection's I/O thread.
  */
 public final class PublishingSession {
 
   private static final Logger LOG = LoggerFactory.getLogger(PublishingSession.class);
 
-  /** Persistent; quorum queues are in any case. */
+  /** Persistent delivery, which quorum queues provide regardless. */
   private static final AMQP.BasicProperties PROPERTIES = MessageProperties.PERSISTENT_BASIC;
 
-  /** How long a round waits for its last answer. */
+  /** How long a round waits for its last confirm. */
   private static final Duration PROMPT = Duration.ofMillis(50);
 
   private static final int DRAFTS_PER_PAUSE = 8;
@@ -66,13 +66,13 @@ public final class PublishingSession {
   }
 
   /**
-   * Furnishes the broker and opens the channels. From here on the windows' unconfirmed frames are
-   * this session's.
+   * Declares the topology and opens the channels. The session takes over the windows' unconfirmed
+   * frames.
    *
-   * @param line becomes the session's to close, unless this fails
-   * @param patience how long a confirm may take
-   * @param wake called when something changed that {@link #publish} should see; any thread
-   * @throws UnusableBrokerException when the log in the broker has other partitions
+   * @param line owned by the session, unless this method fails
+   * @param patience the confirm timeout
+   * @param wake called, on any thread, when {@link #publish} should run again
+   * @throws UnusableBrokerException if the log in the broker has a different partition count
    */
   static PublishingSession open(
       Line line,
@@ -94,9 +94,9 @@ public final class PublishingSession {
   }
 
   /**
-   * Publishes a round: for each partition a frame of what waits for it. Returns when all are
-   * answered, or after {@link #PROMPT}, because a queue that has lost its leader must not hold up
-   * the others, and then after a pause.
+   * Publishes one round: one frame for each partition with pending drafts. Waits for all confirms,
+   * but at most {@link #PROMPT}, so that a queue without a leader does not delay the others. Then
+   * pauses before returning.
    */
   void publish() throws IOException, InterruptedException {
     if (undeclared) {
@@ -130,9 +130,9 @@ public final class PublishingSession {
   }
 
   /**
-   * How long the next round gathers drafts before it leaves, unless a frame is full already: not at
-   * all after a single draft, up to three times as long as the last one took after many. A round
-   * costs the broker, the workers and their disks about the same for one draft and for hundreds.
+   * Returns how long the next round accumulates drafts, unless a frame is already full: zero after
+   * a single draft, and up to three times the last round's duration after many. A round costs the
+   * broker, the workers and their disks about the same for one draft as for hundreds.
    */
   static Duration pause(int drafts, Duration took) {
     if (drafts < 2) {
@@ -147,17 +147,17 @@ public final class PublishingSession {
     return ended == null && line.isOpen();
   }
 
-  /** Whether the broker takes nothing because it is short of memory or disk. */
+  /** Returns true if the broker has blocked publishing because it is low on memory or disk. */
   boolean isBlocked() {
     return blocked;
   }
 
-  /** Whether it has been open, and not blocked, for as long as a confirm may take. */
+  /** Returns true if the session has been open and unblocked for at least the confirm timeout. */
   boolean mustConfirm() {
     return isOpen() && !blocked && nanoTime.getAsLong() - openedNanos > patience.toNanos();
   }
 
-  /** Whether anything was ever confirmed on it. */
+  /** Returns true if this session has received a confirm. */
   boolean hasConfirmed() {
     return confirmed;
   }
@@ -166,7 +166,7 @@ public final class PublishingSession {
     return line;
   }
 
-  /** Why it is not open any more. */
+  /** Returns the reason why the session ended. */
   String end() {
     ShutdownSignalException reason = ended == null ? line.connection().getCloseReason() : ended;
     return reason == null ? "not known" : Line.why(reason);
@@ -189,30 +189,33 @@ public final class PublishingSession {
     wake.run();
   }
 
-  /** One partition's channel. */
+  /** The channel of one partition. */
   private final class Lane {
 
     private final String queue;
     private final ConfirmWindow window;
 
-    /** Counts the answers of the round that the last frame left in. */
+    /** Counts the confirms of the round that included the last frame. */
     private volatile @Nullable CountDownLatch round;
 
     /**
-     * What was published here and not answered, by publish number. One frame, but for a moment two
-     * when a confirm that belongs to the session before completes the first of them.
+     * The unconfirmed frames by publish sequence number. Usually one; briefly two if a confirm from
+     * the previous session completes the first.
      */
     private final NavigableMap<Long, ConfirmWindow.Frame> unanswered =
         new ConcurrentSkipListMap<>();
 
     private Channel channel;
 
-    /** The broker has no such queue; the confirm that follows a return confirms nothing. */
+    /**
+     * Set when the broker returned a frame because the queue is missing. The confirm that follows a
+     * return is not a success.
+     */
     private volatile boolean returned;
 
     /**
-     * The channel has refused a frame, and may do so for ever: for RabbitMQ a channel that met a
-     * queue without a leader asks the dead one again each time.
+     * Set when the channel has rejected a frame, which it may do forever: a RabbitMQ channel that
+     * encountered a queue without a leader keeps contacting the dead leader.
      */
     private volatile boolean worn;
 

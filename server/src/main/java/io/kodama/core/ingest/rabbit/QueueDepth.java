@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How many frames wait in the broker, asked for every two seconds on a virtual thread of its own.
- * The broker counts frames that no reader was given; how many drafts are in them is not known.
+ * Samples the number of frames queued in the broker every two seconds, on a dedicated virtual
+ * thread. The broker counts only frames not yet delivered to a reader; the number of drafts in them
+ * is unknown.
  */
 final class QueueDepth implements AutoCloseable {
 
@@ -28,7 +29,7 @@ final class QueueDepth implements AutoCloseable {
   private volatile double frames = Double.NaN;
 
   /**
-   * @param lines the connection to ask on, if there is one
+   * @param lines supplies the connection to use, if there is one
    */
   QueueDepth(Topology topology, Supplier<Optional<Line>> lines) {
     this.topology = topology;
@@ -40,7 +41,7 @@ final class QueueDepth implements AutoCloseable {
     thread.start();
   }
 
-  /** Frames waiting; not a number while the broker cannot be asked. */
+  /** Returns the number of queued frames, or NaN while the broker is unreachable. */
   double frames() {
     return frames;
   }
@@ -80,7 +81,7 @@ final class QueueDepth implements AutoCloseable {
     }
   }
 
-  /** An answer that comes too late must not be taken for the next. */
+  /** Discards the channel so that a late response is not mistaken for the next one. */
   private void giveUp(@Nullable Channel asked) {
     channel = null;
     if (asked != null) {

@@ -25,12 +25,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The ingest log on RabbitMQ; both sides in one object, of which a process may use one. Any thread.
- * Receipts complete on the I/O thread of the publishing connection, or on a timer thread; what
- * hangs on them must be short.
+ * The ingest log on RabbitMQ. Implements both the producer and the consumer side; a process may use
+ * only one of them. Thread-safe. Receipts complete on the I/O thread of the publishing connection
+ * or on a timer thread, so dependent actions must be short.
  *
- * <p>The publishing connection is always there; what readers need is connected with the first of
- * them. See the package for what is promised and how.
+ * <p>The publishing connection is always open. Readers connect lazily. See the package
+ * documentation for the guarantees.
  */
 public final class RabbitIngestLog implements IngestLog, IngestSource {
 
@@ -52,17 +52,18 @@ public final class RabbitIngestLog implements IngestLog, IngestSource {
   }
 
   /**
-   * Connects to the first node that answers, and waits up to half a minute for a broker that is
-   * still starting.
+   * Connects to the first reachable node, waiting up to 30 seconds for a broker that is still
+   * starting.
    *
    * @param urls the cluster's nodes, {@code amqp[s]://user:password@host:port[/vhost]}; tried in
-   *     turn, now and after each loss of a connection
-   * @param prefetchFrames frames that RabbitMQ hands to a reader ahead; the same in every process
-   * @param connectionName what RabbitMQ shows this process as
-   * @param onRefused is told of each draft that was settled as refused, on the reader's thread, so
-   *     that its sender may hear of it; after it was parked, at least once
-   * @throws UnusableBrokerException when there is no broker by then, when it refuses the user, or
-   *     when its log has another number of partitions
+   *     turn, now and after each connection loss
+   * @param prefetchFrames the number of frames that RabbitMQ prefetches to a reader; must be the
+   *     same in every process
+   * @param connectionName the client name that RabbitMQ shows for this process
+   * @param onRefused called for each rejected draft so that its sender can be notified; called at
+   *     least once, on the reader's thread, after dead-lettering
+   * @throws UnusableBrokerException if no broker is reachable in time, authentication fails, or the
+   *     log has a different partition count
    */
   public static RabbitIngestLog connect(
       List<String> urls,
@@ -106,7 +107,7 @@ public final class RabbitIngestLog implements IngestLog, IngestSource {
     return publisher.append(partition, FrameCodec.encode(draft));
   }
 
-  /** False without a connection, and while the broker is short of memory or disk. */
+  /** Returns false without a connection, and while the broker is low on memory or disk. */
   @Override
   public boolean isReady() {
     return publisher.isReady();
@@ -123,9 +124,9 @@ public final class RabbitIngestLog implements IngestLog, IngestSource {
   }
 
   /**
-   * Refuses appends from now on, waits for the confirms of those in flight for as long as a receipt
-   * may take, and answers busy to the rest. Readers that are open may finish: what they need is
-   * closed with the last of them. So: close the log first, the worker after it, or the other way.
+   * Rejects further appends, waits up to the receipt timeout for outstanding confirms, and
+   * completes the rest as busy. Open readers may finish; their connections close with the last of
+   * them. The log and the worker can therefore be closed in either order.
    */
   @Override
   public void close() {

@@ -28,24 +28,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One consumer of one partition's queue, on a channel of its own. RabbitMQ gives frames to one of
- * them at a time.
+ * A consumer of one partition's queue, on a dedicated channel. RabbitMQ delivers to one consumer at
+ * a time.
  *
- * <p>The reader's thread calls; the connection's thread fills the queue of what arrived, which
- * holds at most {@code worker.prefetch-frames}, because RabbitMQ sends no more before it is
- * answered. A frame is decoded when it is taken.
+ * <p>The reader's thread calls the methods, and the connection's thread fills the delivery queue.
+ * That queue holds at most {@code worker.prefetch-frames} frames, because RabbitMQ sends no more
+ * until they are acknowledged. Frames are decoded when polled.
  */
 public final class RabbitPartitionReader implements PartitionReader {
 
   private static final Logger LOG = LoggerFactory.getLogger(RabbitPartitionReader.class);
 
   /**
-   * How long something settled may wait for its acknowledgement. RabbitMQ writes each of them to
-   * its disk, so one is sent for many; what a crash in between gives back, the store drops.
+   * Maximum delay before settled frames are acknowledged. RabbitMQ writes each acknowledgement to
+   * disk, so they are batched. The store deduplicates frames that a crash causes to be redelivered.
    */
   private static final Duration ACK_PAUSE = Duration.ofMillis(100);
 
-  /** A frame and its number on this channel. */
+  /** A frame and its delivery tag on this channel. */
   private static final class Delivery {
 
     private final long tag;
@@ -57,7 +57,7 @@ public final class RabbitPartitionReader implements PartitionReader {
     }
   }
 
-  /** Wakes a reader that waits for a frame. */
+  /** Wakes a reader that is waiting for a frame. */
   private static final Delivery END = new Delivery(0, new byte[0]);
 
   private final int partition;
@@ -70,7 +70,10 @@ public final class RabbitPartitionReader implements PartitionReader {
   private final Deque<Batch> unsettled = new ConcurrentLinkedDeque<>();
   private final int mostUnacknowledged;
 
-  /** The last frame settled and how many are not acknowledged yet; of the reader's thread. */
+  /**
+   * The tag of the last settled frame, and the number of unacknowledged settled frames. Confined to
+   * the reader's thread.
+   */
   private long settledTag;
 
   private int settledFrames;
@@ -97,11 +100,11 @@ public final class RabbitPartitionReader implements PartitionReader {
   }
 
   /**
-   * Becomes a consumer.
+   * Starts consuming.
    *
-   * @param dead where what cannot be stored or read is parked
-   * @param onRefused is told of each refused draft, on the reader's thread
-   * @param onClosed is told once of the end of this reader
+   * @param dead receives drafts that cannot be stored and frames that cannot be read
+   * @param onRefused called for each rejected draft, on the reader's thread
+   * @param onClosed called once when this reader closes
    */
   static RabbitPartitionReader open(
       int partition,
@@ -153,7 +156,7 @@ public final class RabbitPartitionReader implements PartitionReader {
     return batch;
   }
 
-  /** The next frame; acknowledges meanwhile what has waited long enough for that. */
+  /** Waits for the next frame, sending any acknowledgement that falls due during the wait. */
   private @Nullable Delivery await(long deadline) throws InterruptedException {
     Delivery next = null;
     if (settledFrames > 0) {
@@ -191,8 +194,8 @@ public final class RabbitPartitionReader implements PartitionReader {
   }
 
   /**
-   * Closes the channel, which gives back everything unsettled, in order, before the next consumer
-   * is given anything.
+   * Closes the channel, which requeues all unsettled frames in order before the next consumer
+   * receives any.
    */
   @Override
   public void close() {
@@ -207,7 +210,7 @@ public final class RabbitPartitionReader implements PartitionReader {
     } catch (ShutdownSignalException e) {
       LOG.debug("the channel of partition {} was closed already: {}", partition, Line.why(e));
     } catch (IOException | TimeoutException e) {
-      // As long as the connection lives the broker may think that this reader does.
+      // While the connection is open, the broker may still consider this reader active.
       LOG.warn("partition {} is given back by cutting the connection: {}", partition, Line.why(e));
       line.cut();
     }
@@ -215,18 +218,24 @@ public final class RabbitPartitionReader implements PartitionReader {
     onClosed.accept(this);
   }
 
-  /** Drafts taken and not settled. Any thread. */
+  /** Returns the number of polled but unsettled drafts. Callable from any thread. */
   int heldDrafts() {
     return unsettled.stream().mapToInt(batch -> batch.drafts().size()).sum();
   }
 
-  /** When the oldest of them was accepted, in milliseconds; the largest number if there is none. */
+  /**
+   * Returns when the oldest unsettled draft was accepted, in epoch milliseconds, or {@code
+   * Long.MAX_VALUE} if there is none.
+   */
   long oldestMillis() {
     Batch oldest = unsettled.peekFirst();
     return oldest == null ? Long.MAX_VALUE : oldest.drafts().getFirst().acceptedAt().toEpochMilli();
   }
 
-  /** An unreadable frame is parked and acknowledged on its own: it must not hold up the others. */
+  /**
+   * Dead-letters an unreadable frame and acknowledges it individually, so that it does not block
+   * the others.
+   */
   private void setAside(Delivery delivery, String reason) throws InterruptedException {
     try {
       dead.park(delivery.frame, reason, partition);
@@ -256,7 +265,7 @@ public final class RabbitPartitionReader implements PartitionReader {
     return reason;
   }
 
-  /** What RabbitMQ hands over; called on the connection's thread. */
+  /** Receives deliveries on the connection's thread. */
   private final class Arrivals extends DefaultConsumer {
 
     Arrivals() {
@@ -280,7 +289,7 @@ public final class RabbitPartitionReader implements PartitionReader {
     }
   }
 
-  /** Whole frames; the last one's number stands for all. */
+  /** A batch of whole frames. Acknowledging the last tag acknowledges all of them. */
   private final class Batch implements IngestBatch {
 
     private final List<Draft> drafts;
@@ -324,7 +333,7 @@ public final class RabbitPartitionReader implements PartitionReader {
       settled(this);
     }
 
-    /** That a sender cannot be told must not hold up the partition. */
+    /** A failure to notify the sender must not block the partition. */
     private void report(Refused refused) {
       try {
         onRefused.accept(refused);

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The reading side: one connection for all readers of this process, opened with the first of them,
- * a channel for each. Any thread.
+ * The consumer side of the RabbitMQ log. All readers of this process share one lazily opened
+ * connection, with one channel each. Thread-safe.
  */
 final class Readers implements AutoCloseable {
 
@@ -36,7 +36,7 @@ final class Readers implements AutoCloseable {
   private volatile boolean closing;
 
   /**
-   * @param link becomes this object's to close, as does {@code dead}
+   * @param link owned and closed by this object, as is {@code dead}
    */
   Readers(
       Link link,
@@ -53,7 +53,7 @@ final class Readers implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Blocks while the broker is away. */
+  /** Blocks while the broker is unavailable. */
   RabbitPartitionReader open(int partition) throws InterruptedException {
     Objects.checkIndex(partition, topology.partitions());
     Backoff backoff =
@@ -72,25 +72,28 @@ final class Readers implements AutoCloseable {
     throw new ReaderClosedException("the ingest log is closed", null);
   }
 
-  /** The open reading connection, if there is one. */
+  /** Returns the open reading connection, if there is one. */
   Optional<Line> line() {
     return link.current();
   }
 
-  /** Drafts that readers of this process have taken and not settled. */
+  /** Returns the number of drafts that this process has polled but not settled. */
   int heldDrafts() {
     return open.stream().mapToInt(RabbitPartitionReader::heldDrafts).sum();
   }
 
-  /** How long ago the oldest of them was accepted, by the clocks of both nodes. */
+  /**
+   * Returns the age of the oldest unsettled draft. It depends on the clocks of both the accepting
+   * node and this one.
+   */
   double ageSeconds() {
     long oldest = open.stream().mapToLong(RabbitPartitionReader::oldestMillis).min().orElse(0);
     return oldest == 0 || oldest == Long.MAX_VALUE ? 0 : Math.max(0, clock.millis() - oldest) / 1e3;
   }
 
   /**
-   * No new reader from now on; the connections are closed with the last open reader, so that a
-   * worker can settle what it has in hand. Idempotent.
+   * Prevents new readers. The connections close with the last open reader, so that a worker can
+   * settle its current batch. Idempotent.
    */
   @Override
   public void close() {

@@ -12,39 +12,38 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the log has in the broker. Everything is declared by whoever needs it, each time it needs
- * it: a broker that came back empty is furnished again. Stateless; blocks for as long as the broker
- * takes.
+ * Declares the log's queues and exchange. Each user declares what it needs every time, so a broker
+ * that restarts empty is set up again. Stateless; calls block until the broker responds.
  *
  * <table>
- * <caption>Names</caption>
- * <tr><td>{@code kodama.ingest.<p>}<td>quorum queue, single active consumer: the frames of
- *     partition {@code p}
- * <tr><td>{@code kodama.dead}<td>quorum queue: what was parked, see {@link DeadLetters}
- * <tr><td>{@code kodama.ingest}<td>exchange that nobody publishes to: its alternate exchange, which
- *     does not exist, is named {@code kodama.ingest.partitions.<n>}. Arguments of queues and
- *     exchanges that RabbitMQ does not know are not compared when something is declared again; this
- *     one is, so a process that counts other partitions is found when it starts
+ * <caption>Names</caption> <tr><td>{@code kodama.ingest.
+ *
+ * <p>}<td>quorum queue, single active consumer: the frames of partition {@code p} <tr><td>{@code
+ * kodama.dead}<td>quorum queue: dead letters, see {@link DeadLetters} <tr><td>{@code
+ * kodama.ingest}<td>an exchange that is never published to. Its alternate exchange, which does not
+ * exist, is named {@code kodama.ingest.partitions.<n>}. On redeclaration, RabbitMQ ignores unknown
+ * arguments but compares this one, so a process with a different partition count fails at startup.
  * </table>
  *
- * <p>The arguments of a queue must never change: RabbitMQ refuses to declare one again with others.
+ * <p>Queue arguments must never change, because RabbitMQ rejects a redeclaration with different
+ * ones.
  *
  * <ul>
- *   <li>The delivery limit is the highest there is. RabbitMQ 4 drops a message that came back 20
- *       times unless told otherwise, and its "-1" for "no limit" means on RabbitMQ 3 to drop
- *       whatever comes back once. Beyond that, with any limit a message that is rejected goes to
- *       the head of the queue; without one, to its tail.
- *   <li>Were an operator to bound the length of a queue by a policy, publishing would be refused
- *       rather than the oldest frame be dropped.
- *   <li>Leaders are spread over the nodes.
+ *   <li>The delivery limit is the maximum. By default, RabbitMQ 4 drops a message after 20
+ *       redeliveries, and its "-1" for "no limit" makes RabbitMQ 3 drop a message after one. Also,
+ *       a requeued message goes to the head of the queue if there is a limit, and to the tail if
+ *       there is none.
+ *   <li>If an operator limits the queue length with a policy, publishes are rejected instead of
+ *       dropping the oldest frame.
+ *   <li>Leaders are balanced across the nodes.
  * </ul>
  *
- * <p>A quorum queue has its replicas on the nodes that are in the cluster when it is declared
- * first; a node that joins later gets one by {@code rabbitmq-queues grow}.
+ * <p>A quorum queue has replicas on the nodes that are in the cluster when it is first declared.
+ * Use {@code rabbitmq-queues grow} to add a replica on a node that joins later.
  */
 public final class Topology {
 
-  /** Where parked messages go. */
+  /** The name of the dead-letter queue. */
   static final String DEAD = "kodama.dead";
 
   private static final String LOG = "kodama.ingest";
@@ -68,15 +67,15 @@ public final class Topology {
     return partitions;
   }
 
-  /** The queue of a partition. */
+  /** Returns the queue name of a partition. */
   String queue(int partition) {
     return LOG + "." + partition;
   }
 
   /**
-   * Everything that a publisher needs.
+   * Declares everything that a publisher needs.
    *
-   * @throws UnusableBrokerException when the log in the broker has another number of partitions
+   * @throws UnusableBrokerException if the log in the broker has a different partition count
    */
   void declareLog(Line line) throws IOException {
     on(line, this::declarePartitions);
@@ -85,19 +84,19 @@ public final class Topology {
     }
   }
 
-  /** What a reader needs. */
+  /** Declares the queue that a reader needs. */
   void declarePartition(Line line, int partition) throws IOException {
     Map<String, Object> arguments = new TreeMap<>(QUEUE);
     arguments.put("x-single-active-consumer", true);
     on(line, channel -> declare(channel, queue(partition), arguments));
   }
 
-  /** What a parked message needs. */
+  /** Declares the dead-letter queue. */
   void declareDead(Line line) throws IOException {
     on(line, channel -> declare(channel, DEAD, QUEUE));
   }
 
-  /** Frames of all partitions that no reader was given yet. */
+  /** Returns the number of frames in all partitions that have not been delivered to a reader. */
   long waitingFrames(Channel channel) throws IOException {
     long frames = 0;
     for (int partition = 0; partition < partitions; partition++) {
@@ -140,7 +139,10 @@ public final class Topology {
     channel.queueDeclare(queue, true, false, false, arguments);
   }
 
-  /** A step on a channel of its own, which a refusal closes. */
+  /**
+   * An operation that runs on a temporary channel, because a rejected declaration closes its
+   * channel.
+   */
   private interface Declaration {
     void on(Channel channel) throws IOException;
   }

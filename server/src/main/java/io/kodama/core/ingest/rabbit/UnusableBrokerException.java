@@ -3,8 +3,8 @@ package io.kodama.core.ingest.rabbit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The broker cannot be used, for a reason that the operator can mend; the message is one sentence
- * that says how.
+ * Thrown when the broker is unusable for a reason that the operator can fix. The message is one
+ * sentence that explains how.
  */
 public final class UnusableBrokerException extends RuntimeException {
 

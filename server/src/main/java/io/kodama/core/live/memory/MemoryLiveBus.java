@@ -16,8 +16,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Live events within one process: the publishing thread tells the receiver. What rooms keep is
- * bounded in all; the room that nothing was kept in for longest forgets first.
+ * The in-process live event bus. The publishing thread calls the receiver. The total size of
+ * retained values is bounded, and the least recently used room is evicted first.
  */
 public final class MemoryLiveBus implements LiveBus {
 
@@ -27,7 +27,7 @@ public final class MemoryLiveBus implements LiveBus {
   private final int maxBytes;
   private final LongSupplier nanoTime;
 
-  /** Held while the receiver is told something that is kept, so that no state is older than it. */
+  /** Held while retained events are delivered, so that no later snapshot is older than they are. */
   private final ReentrantLock turn = new ReentrantLock();
 
   private final Map<RoomId, KeptValues> rooms = new LinkedHashMap<>(16, 0.75f, true);
@@ -35,8 +35,8 @@ public final class MemoryLiveBus implements LiveBus {
   private volatile @Nullable Receiver receiver;
 
   /**
-   * @param maxNames that one room keeps
-   * @param maxBytes of data that one room keeps
+   * @param maxNames the maximum number of retained values per room
+   * @param maxBytes the maximum bytes of retained data per room
    */
   public MemoryLiveBus(int maxNames, int maxBytes, LongSupplier nanoTime) {
     this.maxNames = maxNames;
@@ -65,12 +65,12 @@ public final class MemoryLiveBus implements LiveBus {
 
   @Override
   public void unwatch(RoomId room) {
-    // events of rooms that nobody watches are dropped by the receiver
+    // the receiver drops events of rooms without subscribers
   }
 
   @Override
   public void count(RoomId room, int watchers) {
-    // there is nobody elsewhere to be told
+    // there are no other servers to notify
   }
 
   @Override

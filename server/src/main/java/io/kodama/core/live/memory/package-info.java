@@ -1,4 +1,4 @@
-/** Adapter: live events of a server by itself. */
+/** Live events for a single server. */
 @NullMarked
 package io.kodama.core.live.memory;
 

@@ -13,9 +13,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A room that this server hears. How it stands is asked on one connection to Redis and heard of on
- * another: a mark in what is heard says which events the answer has already. Under its own lock the
- * receiver is told, so that calls about a room come one after the other.
+ * This server's Redis subscription to one room. The snapshot is queried on one Redis connection
+ * while events arrive on another, so a marker in the event stream shows which events the snapshot
+ * already includes. The receiver is called under this object's lock, which serializes the calls for
+ * a room.
  */
 final class HeardRoom {
 
@@ -24,28 +25,28 @@ final class HeardRoom {
   private final Receiver receiver;
   private int watchers;
 
-  /** The mark of the newest question; what came of it. */
+  /** The marker of the latest snapshot request, and the state of that request. */
   private long mark;
 
   private long askedNanos = System.nanoTime();
   private boolean marked;
   private @Nullable List<LiveEvent> answer;
 
-  /** Heard after the mark, while the answer is not there. */
+  /** Events received after the marker but before the snapshot. */
   private final List<LiveEvent> held = new ArrayList<>();
 
-  /** The same of how many watch at other servers. */
+  /** Subscriber counts of other servers received after the marker but before the snapshot. */
   private final Map<String, Integer> counted = new HashMap<>(2);
 
-  /** Whether the receiver was told how the room stands. */
+  /** Whether the receiver has been given the room's state. */
   private boolean stands;
 
-  /** Whether a question is open. */
+  /** Whether a snapshot request is outstanding. */
   private boolean asking;
 
   private final Map<String, Integer> elsewhere = new HashMap<>(2);
 
-  /** Other servers of whose connections the room keeps something. */
+  /** Other servers whose connections have retained values in this room. */
   private final Set<String> owners = new HashSet<>(2);
 
   HeardRoom(RoomId roomId, String server, Receiver receiver, int watchers) {
@@ -68,17 +69,17 @@ final class HeardRoom {
   }
 
   /**
-   * Something may have been said that was not heard. What is heard before the next answer is not
-   * told: the answer may have what is older.
+   * Records that events may have been missed. Events are not delivered until the next snapshot,
+   * which may include older ones.
    */
   synchronized void missSome() {
     stands = false;
   }
 
-  /** Begins a question; the answer and a word with this mark belong to it. */
+  /** Starts a snapshot request. The response and a channel message both carry this marker. */
   synchronized void ask(long newMark) {
     if (stands && !held.isEmpty()) {
-      receiver.onEvents(List.copyOf(held)); // before all that is heard from now on
+      receiver.onEvents(List.copyOf(held)); // deliver them before any later event
     }
     held.clear();
     counted.clear();
@@ -89,7 +90,7 @@ final class HeardRoom {
     asking = true;
   }
 
-  /** Whether a question has had no answer for so long. */
+  /** Returns true if a snapshot request has been outstanding for longer than this. */
   synchronized boolean waitsFor(long nanos) {
     return asking && System.nanoTime() - askedNanos > nanos;
   }
@@ -174,7 +175,7 @@ final class HeardRoom {
     }
   }
 
-  /** The other servers that the room has something of. */
+  /** Returns the other servers that have subscribers or retained values in this room. */
   synchronized Set<String> others() {
     Set<String> others = new HashSet<>(elsewhere.keySet());
     others.addAll(owners);

@@ -31,26 +31,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Live events over Redis pub/sub. Only servers that watch a room hear of it; nothing passes the
- * channels of messages. Any thread; nothing blocks but {@link #open}. The receiver is called by
- * Redis' I/O threads.
+ * The live event bus on Redis pub/sub. Only servers that subscribe to a room receive its events, on
+ * channels separate from those of messages. Thread-safe; only {@link #open} blocks. The receiver is
+ * called on Redis I/O threads.
  *
- * <p>While Redis is away events are lost and nothing is kept; when it is back each room is asked
- * for anew, and so it is when a server that had something to do with it is gone.
+ * <p>While Redis is unavailable, events are lost and nothing is retained. Each room's state is
+ * reloaded when Redis is back, and when a server involved in the room disappears.
  *
  * <table>
- * <caption>Keys and channels, all beginning with {@code kodama:live:}</caption>
- * <tr><th>key</th><th>holds</th><th>lives</th></tr>
- * <tr><td>{@code kept:<room>}</td><td>hash: value → {@link Word.Events} with its event, after eight
- *     digits with the bytes of its data; the bytes of all under the empty field</td><td>a day after
- *     the last change</td></tr>
- * <tr><td>{@code age:<room>}</td><td>sorted set: value → when it was set</td><td>the same</td></tr>
- * <tr><td>{@code watchers:<room>}</td><td>hash: server → how many connections watch there</td>
- *     <td>a day</td></tr>
- * <tr><td>{@code server:<id>}</td><td>that the server is there</td><td>15 s, renewed every 5</td>
- *     </tr>
- * <tr><td>{@code room:<room>}</td><td>channel of a room: {@link Word}s</td><td>not kept</td></tr>
- * </table>
+ * <caption>Keys and channels, all prefixed with {@code kodama:live:}</caption>
+ * <tr><th>key</th><th>content</th><th>TTL</th></tr> <tr><td>{@code kept:<room>}</td><td>hash: value
+ * key → eight digits with the data length, then {@link Word.Events} with the event; the empty field
+ * holds the total bytes</td><td>a day after the last change</td></tr> <tr><td>{@code
+ * age:<room>}</td><td>sorted set: value key → when it was set</td><td>the same</td></tr>
+ * <tr><td>{@code watchers:<room>}</td><td>hash: server → number of subscribers</td> <td>a
+ * day</td></tr> <tr><td>{@code server:<id>}</td><td>the server's heartbeat</td><td>15 s, renewed
+ * every 5 s</td> </tr> <tr><td>{@code room:<room>}</td><td>the room's channel, carrying {@link
+ * Word}s</td><td>not stored</td></tr> </table>
  */
 public final class RedisLiveBus implements LiveBus {
 
@@ -66,10 +63,13 @@ public final class RedisLiveBus implements LiveBus {
   private static final Duration LEASE = Duration.ofSeconds(15);
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-  /** What a beat writes; {@code live_keep.lua} writes something else where there is nothing. */
+  /**
+   * The value that a heartbeat writes. If the key is missing, {@code live_keep.lua} writes a
+   * different one.
+   */
   private static final byte[] HERE = "here".getBytes(StandardCharsets.US_ASCII);
 
-  /** Of events that are told in one go. */
+  /** Maximum bytes of events in one publish. */
   private static final int MAX_BYTES = 256 * 1024;
 
   private final RedisClients redis;
@@ -83,10 +83,10 @@ public final class RedisLiveBus implements LiveBus {
   private volatile @Nullable Future<?> beats;
 
   /**
-   * @param redis not closed by this
-   * @param server as the ids of its connections begin
-   * @param maxNames that a room keeps
-   * @param maxBytes of data that a room keeps
+   * @param redis not closed by this object
+   * @param server the prefix of this server's connection ids
+   * @param maxNames the maximum number of retained values per room
+   * @param maxBytes the maximum bytes of retained data per room
    */
   public RedisLiveBus(RedisClients redis, String server, int maxNames, int maxBytes) {
     this.redis = redis;
@@ -95,7 +95,7 @@ public final class RedisLiveBus implements LiveBus {
     this.maxBytes = maxBytes;
   }
 
-  /** Blocks until connected, as {@link RedisClients#subscriptions} does. */
+  /** Blocks until connected, like {@link RedisClients#subscriptions}. */
   @Override
   public void open(Receiver opened) {
     receiver = opened;
@@ -110,7 +110,7 @@ public final class RedisLiveBus implements LiveBus {
                 .ifPresent(heard -> heard.room().hear(heard.word()));
           }
 
-          // Also when Redis was away: what was said meanwhile is lost.
+          // Also called after a Redis outage, during which events were lost.
           @Override
           public void subscribed(String channel, long count) {
             roomOf(channel).ifPresent(RedisLiveBus.this::enterAfterGap);
@@ -253,7 +253,7 @@ public final class RedisLiveBus implements LiveBus {
     return CompletableFuture.allOf(told.toArray(CompletableFuture<?>[]::new));
   }
 
-  /** All go over one connection, so that they arrive in order. */
+  /** All events use one connection, which preserves their order. */
   private CompletableFuture<?> tell(List<LiveEvent> events) {
     RoomId roomId = events.getFirst().roomId();
     byte[] word = new Word.Events(events).write();
@@ -288,9 +288,9 @@ public final class RedisLiveBus implements LiveBus {
   }
 
   /**
-   * Says that this server is there, and looks after rooms that lack an answer or a server. When
-   * Redis does not know it from the last time, it has lost its memory, or this server stood still
-   * for longer than its lease: then every room may stand otherwise.
+   * Renews this server's lease, and resynchronizes rooms whose snapshot is overdue or whose remote
+   * server is gone. If the previous heartbeat is missing, Redis has lost its data or this server
+   * paused for longer than its lease, so all rooms are resynchronized.
    */
   private void beat() {
     sayHere()
@@ -314,7 +314,7 @@ public final class RedisLiveBus implements LiveBus {
     others.forEach(this::lookFor);
   }
 
-  /** Completes with what the last beat said, if that is still known. */
+  /** Completes with the previous value of the heartbeat key, if it still exists. */
   private CompletableFuture<byte[]> sayHere() {
     return redis.send(
         commands -> commands.setGet(PREFIX + "server:" + server, HERE, SetArgs.Builder.ex(LEASE)));

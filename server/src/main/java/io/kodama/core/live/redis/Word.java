@@ -15,17 +15,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is said on the channel of a room. A kind is one byte, and never means anything else: servers
- * of different versions hear each other, and leave out what they do not know.
+ * A message on a room's pub/sub channel. Its type is one byte whose meaning must never change:
+ * servers of different versions share the channel and ignore unknown types.
  */
 sealed interface Word {
 
   record Events(List<LiveEvent> events) implements Word {}
 
-  /** What comes after it is newer than the answer to the question that it belongs to. */
+  /** Messages after this marker are newer than the snapshot of the request that sent it. */
   record Mark(long number) implements Word {}
 
-  /** So many connections of a server watch the room. */
+  /** The number of a server's connections that subscribe to the room. */
   record Count(String server, int watchers) implements Word {}
 
   int EVENTS = 1;
@@ -58,7 +58,7 @@ sealed interface Word {
     return bytes.toByteArray();
   }
 
-  /** Reads a word about a room; empty for one that a newer server says. */
+  /** Decodes a message of a room. Returns empty for an unknown one from a newer server. */
   static Optional<Word> read(RoomId room, byte[] bytes) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
       return switch (in.readUnsignedByte()) {

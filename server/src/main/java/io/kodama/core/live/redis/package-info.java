@@ -1,6 +1,6 @@
 /**
- * Adapter: live events over Redis pub/sub, one channel for each room that somebody watches. {@link
- * io.kodama.live.redis.RedisLiveBus} lists what it keeps there.
+ * Live events over Redis pub/sub, with one channel per subscribed room. {@link
+ * io.kodama.live.redis.RedisLiveBus} documents the keys.
  */
 @NullMarked
 package io.kodama.core.live.redis;

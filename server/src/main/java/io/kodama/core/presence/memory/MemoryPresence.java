@@ -25,15 +25,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Presence of the only process there is: sessions end with the process, so there is nothing to
- * renew. All state is under one lock, held for map operations only. A timer ends graces and gathers
- * changes; states are read where they are handed over, on a thread of its own.
+ * Presence for a single process. Sessions end with the process, so there are no leases. One lock
+ * guards all state and is held only for map operations. A timer ends grace periods and coalesces
+ * changes. Statuses are read on the dedicated thread that delivers them.
  */
 public final class MemoryPresence implements Presence {
 
   /**
-   * How many users that are offline are remembered for their last-seen time; the oldest are
-   * forgotten first.
+   * The maximum number of offline users whose last-seen time is kept. The oldest are evicted first.
    */
   private static final int MAX_REMEMBERED = 100_000;
 
@@ -48,7 +47,7 @@ public final class MemoryPresence implements Presence {
   private final Map<UserId, Instant> lastSeen = new LinkedHashMap<>();
   private final Set<UserId> watched = new HashSet<>();
 
-  /** Watched users whose change waits to be told. */
+  /** Watched users with an undelivered change. */
   private final Set<UserId> changed = new HashSet<>();
 
   private @Nullable Consumer<Status> listener;
@@ -57,12 +56,14 @@ public final class MemoryPresence implements Presence {
   private static final class User {
     final Map<DeviceId, Session> devices = new HashMap<>();
 
-    /** Counts comings and goings, so that a grace knows whether it is still the latest. */
+    /**
+     * Incremented on each connect and last disconnect, so that a stale grace timer can be ignored.
+     */
     int turns;
   }
 
   /**
-   * @param maxDevices most sessions of one user
+   * @param maxDevices the maximum number of sessions per user
    */
   public MemoryPresence(PresenceConfig config, int maxDevices, InstantSource clock) {
     this(

@@ -1,4 +1,4 @@
-/** Adapter: presence within one process. */
+/** Presence within a single process. */
 @NullMarked
 package io.kodama.core.presence.memory;
 

@@ -21,11 +21,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The channels on which changes are announced, as far as somebody here watches. An announcement is
- * a user's id and only a hint to look; a broken connection may have swallowed some, of which the
- * owner is told. A channel that was followed once stays followed: there are a thousand at most.
+ * Subscribes to the Redis channels that announce presence changes of locally watched users. An
+ * announcement contains only a user id and is a hint to read the status. Hints can be lost when the
+ * connection breaks, which is reported to the owner. Channels are never unsubscribed, since there
+ * are at most 1,000.
  *
- * <p>Any thread; hints come on Redis' I/O thread.
+ * <p>Thread-safe. Hints arrive on the Redis I/O thread.
  */
 final class ChangeFeed implements AutoCloseable {
 
@@ -34,10 +35,10 @@ final class ChangeFeed implements AutoCloseable {
   private final RedisClients redis;
   private final StatefulRedisPubSubConnection<String, byte[]> connection;
 
-  /** Each channel, and its confirmation on the present connection. */
+  /** Each channel and its subscription confirmation on the current connection. */
   private final Map<String, CompletableFuture<Void>> followed = new HashMap<>();
 
-  /** Blocks until connected, as {@link RedisClients#subscriptions} does. */
+  /** Blocks until connected, like {@link RedisClients#subscriptions}. */
   ChangeFeed(RedisClients redis, Consumer<UserId> onHint, Runnable onGap) {
     this.redis = redis;
     this.connection = redis.subscriptions();
@@ -68,8 +69,8 @@ final class ChangeFeed implements AutoCloseable {
   }
 
   /**
-   * Completes when hints from all these channels arrive; exceptionally while there is no connection
-   * or when Redis does not answer. Tried again by {@link #repair} either way.
+   * Completes when all these channels are subscribed, or exceptionally if there is no connection or
+   * Redis does not respond. In either case, {@link #repair} retries.
    */
   CompletableFuture<Void> follow(Collection<String> channels) {
     List<CompletableFuture<Void>> confirmations = new ArrayList<>();
@@ -97,7 +98,7 @@ final class ChangeFeed implements AutoCloseable {
     return all.copy().orTimeout(redis.commandTimeout().toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Subscribes again to what is not confirmed. Called now and then. */
+  /** Resubscribes to unconfirmed channels. Called periodically. */
   void repair() {
     List<String> open = new ArrayList<>();
     synchronized (this) {

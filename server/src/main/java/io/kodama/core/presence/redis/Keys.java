@@ -2,7 +2,7 @@ package io.kodama.core.presence.redis;
 
 import io.kodama.model.UserId;
 
-/** The names of presence in Redis; what they hold is told by {@link RedisPresence}. */
+/** The Redis key names for presence. {@link RedisPresence} documents their content. */
 final class Keys {
 
   static final String LEASES = "kodama:presence:leases";
@@ -21,7 +21,10 @@ final class Keys {
     return "kodama:presence:lease:" + lease;
   }
 
-  /** Where a user's changes are announced: by the last digits of the id, as the scripts do. */
+  /**
+   * Returns the channel for a user's changes, chosen by the last digits of the id as in the Lua
+   * scripts.
+   */
   static String changes(UserId user) {
     String id = user.toString();
     return "kodama:presence:changes:" + id.substring(Math.max(0, id.length() - CHANNEL_DIGITS));

@@ -5,11 +5,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
 /**
- * What the sessions of one process hang on. Never taken twice: a process that lost its lease, or
- * doubts what hangs on it, takes a fresh one.
+ * The lease to which all sessions of one process are attached. A lease is never reacquired: a
+ * process that lost its lease, or is unsure what is attached to it, acquires a new one.
  *
  * @param id unique, hexadecimal
- * @param taken completes when it is known to Redis, exceptionally when that failed
+ * @param taken completes when Redis has registered the lease, or exceptionally if that failed
  */
 record Lease(String id, CompletableFuture<Void> taken) {
 

@@ -7,14 +7,14 @@ import io.kodama.model.UserId;
 /**
  * A session of this process.
  *
- * @param since milliseconds of Redis' clock at which it was connected; of our own when Redis was
- *     away
- * @param connecting whether the first registration is under way, which is not to be overtaken by
- *     another: it is the one that finds out what is replaced
+ * @param since when it connected, in milliseconds of the Redis clock, or of the local clock if
+ *     Redis was unavailable
+ * @param connecting whether the first registration is in progress. It must not be overtaken by
+ *     another, because it determines which session is replaced.
  */
 record LocalSession(Session session, long since, boolean connecting) {
 
-  /** What a user has one session of at a time. */
+  /** A user's device, which has one session at a time. */
   record Device(UserId userId, DeviceId deviceId) {
     static Device of(Session session) {
       return new Device(session.userId(), session.deviceId());

@@ -16,55 +16,51 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Presence of several processes, in one Redis (7.0 or newer; not a Redis Cluster, as scripts work
- * on keys that they find), which must not evict keys ({@code noeviction}). Nothing in it is
- * precious: each process registers its sessions again.
+ * Presence for several processes, in one Redis. Requires Redis 7.0 or newer with {@code
+ * noeviction}. Redis Cluster is not supported, because the scripts access keys that they discover.
+ * The data need not be durable: each process registers its sessions again after a loss.
  *
- * <p><b>One lease a process.</b> Sessions do not expire by themselves: each names the lease of its
- * process, and lives while that lease lives. So a hundred thousand sessions are renewed by one
- * command, five times a second at most, and a process that dies without a word takes its sessions
- * with it. A lease lost is never taken again: the sessions are registered under a fresh one, two
- * hundred a command, and the old one is cleared away.
+ * <p><b>One lease per process.</b> Sessions have no TTL. Each refers to its process's lease and
+ * lives as long as that lease. One command therefore renews 100,000 sessions, at most five times a
+ * second, and the sessions of a crashed process expire with it. A lost lease is never reacquired:
+ * the sessions are registered under a new one, 200 per command, and the old one is cleaned up.
  *
- * <p><b>Going offline needs nobody.</b> When the last session of a user ends, the time at which the
- * grace is over is written down. Every process beats five times a second; whichever comes first
- * makes those offline whose time has come, announces it, and clears away ended leases, in small
- * parts. So a user whose process died goes offline after lease and grace, whoever saw it.
+ * <p><b>Any process can take a user offline.</b> When a user's last session ends, the end of the
+ * grace period is stored. Every process runs a heartbeat five times a second. Whichever runs first
+ * marks the due users offline, announces it, and cleans up expired leases in small batches. A user
+ * whose process died thus goes offline after the lease and the grace period.
  *
- * <p><b>Changes</b> are announced on one of a thousand channels, by the last digits of the user's
- * id, and a process follows those of the users watched there. Not a channel a user: with 100,000
- * users watched in each process Redis would hold, and after each loss rebuild, millions of
- * subscriptions. Nor a register of who watches whom: a client that comes watches hundreds of users
- * at once, while a user comes and goes a few times a day, so cost belongs on the change. Where few
- * are watched few changes are heard; where nearly all are, nearly every change is wanted in nearly
- * every process anyway. Clients hear of those they watch only.
+ * <p><b>Changes</b> are announced on one of 1,000 channels, chosen by the last digits of the user
+ * id, and a process subscribes to the channels of the users it watches. With a channel per user and
+ * 100,000 watched users per process, Redis would hold millions of subscriptions and rebuild them
+ * after each loss. A registry of who watches whom would also be costly: a connecting client watches
+ * hundreds of users at once, while a user changes status a few times a day, so the cost belongs on
+ * the change. A process that watches few users receives few changes, and one that watches nearly
+ * all needs nearly every change anyway. Clients receive changes only for the users they watch.
  *
  * <p>Keys:
  *
- * <table>
- * <caption>All begin with {@code kodama:presence:}; times are milliseconds of Redis' clock</caption>
- * <tr><th>key</th><th>holds</th><th>lives</th><th>size</th></tr>
- * <tr><td>{@code leases}</td><td>sorted set: lease → when it ends</td>
- *     <td>each until ended and cleared away</td><td>one entry a process</td></tr>
- * <tr><td>{@code lease:<lease>}</td><td>set: users with a session under it</td>
- *     <td>as the lease</td><td>about 75 bytes a user</td></tr>
+ * <table> <caption>All begin with {@code kodama:presence:}; times are milliseconds of the
+ * Redis clock</caption> <tr><th>key</th><th>content</th><th>lifetime</th><th>size</th></tr>
+ * <tr><td>{@code leases}</td><td>sorted set: lease → expiry</td> <td>each until expired and cleaned
+ * up</td><td>one entry per process</td></tr> <tr><td>{@code lease:<lease>}</td><td>set: users with
+ * a session under it</td> <td>same as the lease</td><td>about 75 bytes per user</td></tr>
  * <tr><td>{@code user:<id>}</td><td>hash: device → {@code <connected at> <connection> <lease>
- *     <gateway>}</td><td>while a session is in it</td><td>about 290 bytes with one device</td></tr>
- * <tr><td>{@code online}</td><td>sorted set: user online → when that ends, infinite while a session
- *     lives</td><td>each until the grace is over; its size is how many are online</td>
- *     <td>about 130 bytes a user</td></tr>
- * <tr><td>{@code seen}</td><td>sorted set: user → when the last session ended</td>
- *     <td>each until a million others were seen since</td><td>about 130 bytes a user</td></tr>
- * <tr><td>{@code changes:<last 3 digits of the id>}</td><td>channel: ids of users that came online
- *     or went offline</td><td>not kept</td><td>at most 19 bytes a change</td></tr>
- * </table>
+ * <gateway>}</td><td>while it has a session</td><td>about 290 bytes with one device</td></tr>
+ * <tr><td>{@code online}</td><td>sorted set: online user → when the user goes offline, infinite
+ * while a session is live</td><td>each until the grace period ends; its size is the number of
+ * online users</td> <td>about 130 bytes per user</td></tr> <tr><td>{@code seen}</td><td>sorted set:
+ * user → when the last session ended</td> <td>each until a million other users were seen
+ * later</td><td>about 130 bytes per user</td></tr> <tr><td>{@code changes:<last 3 digits of the
+ * id>}</td><td>channel: ids of users who came online or went offline</td><td>not stored</td><td>at
+ * most 19 bytes per change</td></tr> </table>
  *
- * <p>Together some 560 bytes for a user with one device, 56 MB for 100,000; and at most 130 MB for
- * the million seen last.
+ * <p>In total, a user with one device takes about 560 bytes, or 56 MB for 100,000 users, plus at
+ * most 130 MB for the last-seen times of a million users.
  *
- * <p>When Redis lost everything, each process notices within a beat and registers its sessions,
- * 20,000 within about a second; states are compared three seconds after a loss, and watchers told
- * only what differs, so that nobody blinks.
+ * <p>If Redis loses its data, each process notices within one heartbeat and registers its sessions
+ * again, 20,000 in about a second. Statuses are compared three seconds after the loss and only
+ * differences are reported, so no status flickers.
  */
 public final class RedisPresence implements Presence {
 
@@ -81,13 +77,13 @@ public final class RedisPresence implements Presence {
   private volatile boolean closed;
 
   /**
-   * Blocks until a connection for subscriptions is there, as {@link RedisClients#connect} does.
+   * Blocks until the subscription connection is established, like {@link RedisClients#connect}.
    *
-   * @param redis not closed by this
-   * @param config the same in all processes
-   * @param maxDevices most sessions of one user
-   * @param clock for the last-seen time of those who are online, and to tell which of two sessions
-   *     of a device that began while Redis was away is the later
+   * @param redis not closed by this object
+   * @param config must be the same in all processes
+   * @param maxDevices the maximum number of sessions per user
+   * @param clock provides the last-seen time of online users, and orders two sessions of a device
+   *     that started while Redis was unavailable
    */
   public RedisPresence(
       RedisClients redis, PresenceConfig config, int maxDevices, InstantSource clock) {

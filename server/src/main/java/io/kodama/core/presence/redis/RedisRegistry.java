@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The registry in Redis: a script for each call. */
+/** The session registry in Redis, with one Lua script per operation. */
 final class RedisRegistry implements Registry {
 
   private static final LuaScript CONNECT = LuaScript.named("presence_connect");

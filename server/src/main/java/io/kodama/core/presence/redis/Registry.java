@@ -6,19 +6,22 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where sessions and leases of all processes are written down. Any thread; no call blocks. What is
- * returned completes within seconds, exceptionally when it is not known to be done.
+ * Stores the sessions and leases of all processes. Thread-safe and non-blocking. The returned
+ * futures complete within seconds, exceptionally if the outcome is unknown.
  */
 interface Registry {
 
-  /** Most sessions or users that one call works on: Redis serves others after a few ms. */
+  /**
+   * Maximum number of sessions or users per call, so that Redis is blocked for only a few
+   * milliseconds.
+   */
   int CHUNK = 200;
 
-  /** What became of a session that was to start. */
+  /** The result of starting a session. */
   sealed interface Started {
 
     /**
-     * @param since milliseconds of Redis' clock
+     * @param since milliseconds of the Redis clock
      */
     record Live(long since, @Nullable Session replaced) implements Started {}
 
@@ -28,28 +31,28 @@ interface Registry {
   }
 
   /**
-   * @param held whether the lease is
-   * @param more whether there is more to do, by anybody
+   * @param held whether the lease is still held
+   * @param more whether shared cleanup work remains
    */
   record Beat(boolean held, boolean more) {}
 
   CompletableFuture<Started> start(Session session, Lease under);
 
-  /** Ends a session, if it is still that one. */
+  /** Ends a session, unless it has been replaced. */
   CompletableFuture<?> end(Session session);
 
   CompletableFuture<?> take(Lease lease);
 
   /**
-   * Registers sessions that were connected before; fails when the lease is gone.
+   * Registers already connected sessions. Fails if the lease is gone.
    *
    * @param sessions at most {@link #CHUNK}
    */
   CompletableFuture<?> register(Lease under, List<LocalSession> sessions);
 
-  /** Renews a lease, and does a part of what is due for all processes. */
+  /** Renews a lease and performs one batch of the cleanup that is due for all processes. */
   CompletableFuture<Beat> beat(Lease lease);
 
-  /** Ends a lease, and soon what still hangs on it. */
+  /** Ends a lease. Its remaining sessions are removed soon afterwards. */
   CompletableFuture<?> end(Lease lease);
 }

@@ -23,22 +23,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The sessions of this process, and their registration in Redis. What is held here is the truth
- * about them; Redis follows. Any thread; answers of Redis are worked on by its I/O thread.
+ * The sessions of this process and their registration in Redis. The local state is authoritative,
+ * and Redis mirrors it. Thread-safe; Redis responses are processed on its I/O thread.
  *
- * <p>The rule that keeps the two together: whenever it is not certain that Redis has what is held
- * here (a command failed, the connection was lost, the lease is gone), all sessions are registered
- * anew under a fresh lease, and the old one is ended with whatever still hangs on it. And whoever
- * was written to Redis but is no longer held when the answer comes is taken out again, so that the
- * order in which commands arrive does not matter.
+ * <p>Two rules keep them consistent. Whenever Redis may differ from the local state (a command
+ * failed, the connection was lost, the lease is gone), all sessions are registered again under a
+ * new lease, and the old lease is ended with whatever is still attached to it. And a session that
+ * was written to Redis but is no longer held locally when the response arrives is removed again, so
+ * the order in which commands arrive does not matter.
  */
 final class Sessions {
 
   private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
 
   /**
-   * What passes between two registrations out of doubt: this long at least, and this many times
-   * what the last one took, so that they never are what keeps Redis busy.
+   * The pause between two precautionary re-registrations is at least this long, and at least this
+   * multiple of the last one's duration, so that they never dominate the load on Redis.
    */
   private static final Duration REST = Duration.ofSeconds(2);
 
@@ -58,8 +58,8 @@ final class Sessions {
   private volatile boolean closed;
 
   /**
-   * @param nanoTime {@link System#nanoTime}, or a test's clock
-   * @param onLoss called when Redis forgot the lease, and so may have forgotten everything
+   * @param nanoTime {@link System#nanoTime}, or a test clock
+   * @param onLoss called when Redis has lost the lease, and so possibly all its data
    */
   Sessions(Registry registry, InstantSource clock, LongSupplier nanoTime, Runnable onLoss) {
     this.registry = registry;
@@ -118,7 +118,10 @@ final class Sessions {
     };
   }
 
-  /** Notes since when; null and ended if it ended or was replaced here meanwhile. */
+  /**
+   * Records the connection time. If the session has since ended or been replaced locally, ends it
+   * in Redis and returns null.
+   */
   private @Nullable LocalSession connected(LocalSession mine, long since) {
     LocalSession now = mine.connected(since);
     if (held.replace(mine.device(), mine, now)) {
@@ -128,7 +131,9 @@ final class Sessions {
     return null;
   }
 
-  /** The lease was exchanged while the session connected, and its turn passed over. */
+  /**
+   * Registers a session that was skipped because the lease was replaced while it was connecting.
+   */
   private void registerUnderNewer(LocalSession one) {
     Lease newer = lease;
     newer
@@ -152,7 +157,7 @@ final class Sessions {
     return now != null && now.session().equals(session);
   }
 
-  /** From now on it is not certain that Redis has what is held here. */
+  /** Marks Redis as possibly out of sync with the local state. */
   void doubt() {
     doubtful = true;
   }
@@ -164,8 +169,8 @@ final class Sessions {
   }
 
   /**
-   * Renews the lease, and does a part of what is due for all processes. One at a time: while Redis
-   * is slow, beats are left out.
+   * Renews the lease and performs one batch of shared cleanup. Only one heartbeat runs at a time,
+   * so some are skipped while Redis is slow.
    */
   void beat() {
     if (!closed && beating.compareAndSet(false, true)) {
@@ -207,7 +212,7 @@ final class Sessions {
     }
   }
 
-  /** Registers everything that is held under a fresh lease. */
+  /** Registers all local sessions under a new lease. */
   private void takeLease() {
     if (closed || !registering.compareAndSet(false, true)) {
       return;
@@ -265,7 +270,7 @@ final class Sessions {
             });
   }
 
-  /** Who left while being registered is taken out again. */
+  /** Removes the sessions that ended while they were being registered. */
   private void registered(List<LocalSession> sessions, @Nullable Throwable failure) {
     doubtIf(failure);
     if (failure == null) {
@@ -273,7 +278,10 @@ final class Sessions {
     }
   }
 
-  /** Leaves what is still connected to its grace. Blocks up to the timeout; idempotent. */
+  /**
+   * Ends the lease; users who are still connected go offline after the grace period. Blocks up to
+   * the timeout. Idempotent.
+   */
   void close(Duration timeout) {
     if (closed) {
       return;

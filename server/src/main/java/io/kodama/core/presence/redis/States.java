@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Reads who is online. One command for any number of users, so that the answers of two reads come
- * in the order in which Redis looked. Any thread.
+ * Reads online statuses. One command covers any number of users, so the responses to two reads
+ * arrive in the order in which Redis executed them. Thread-safe.
  */
 final class States {
 

@@ -18,21 +18,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the listener of changes. A hint only says whom to look at; what is told was read after it,
- * in one command for all who are due, so that the last state told is the latest whatever hints were
- * late, repeated or lost. All who are watched are looked at anyway once in a while, and some time
- * after a loss; nobody is told what everybody knows.
+ * Notifies the listener of presence changes. A hint only identifies a user. The status is read
+ * afterwards, in one command for all users who are due, so the last status reported is the latest
+ * even if hints are late, duplicated or lost. All watched users are also refreshed periodically and
+ * shortly after a loss. Statuses that all watchers already have are not reported.
  */
 final class Watches implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Watches.class);
 
-  /** How long changes of one user are gathered. */
+  /** How long changes of one user are coalesced. */
   private static final Duration COALESCED = Duration.ofMillis(200);
 
   /**
-   * How long after a loss the states are compared: by then the other gateways have registered anew,
-   * and nobody blinks.
+   * The delay between a loss and the comparison of statuses. By then the other gateways have
+   * registered their sessions again, so no status flickers.
    */
   private static final Duration SETTLING = Duration.ofSeconds(3);
 
@@ -52,7 +52,7 @@ final class Watches implements AutoCloseable {
   private volatile long nextRepairNanos;
 
   /**
-   * @param auditPeriod how often all who are watched are looked at without a hint
+   * @param auditPeriod how often all watched users are refreshed without a hint
    */
   Watches(RedisClients redis, States states, HandOver handOver, Duration auditPeriod) {
     this.redis = redis;
@@ -87,7 +87,7 @@ final class Watches implements AutoCloseable {
             });
   }
 
-  /** What changes are compared with, so that later looks tell changes only. */
+  /** Reads the initial statuses, so that later reads report only changes. */
   private CompletableFuture<Void> baseline(List<UserId> fresh) {
     return fresh.isEmpty()
         ? CompletableFuture.completedFuture(null)
@@ -100,22 +100,25 @@ final class Watches implements AutoCloseable {
     list.remove(users);
   }
 
-  /** Notes what was answered to somebody; on the thread that hands over. */
+  /** Records statuses that were returned to a caller. Runs on the callback thread. */
   void answered(List<Status> statuses) {
     list.answered(statuses);
   }
 
-  /** Whether the connection was lost and came back since this was last asked. */
+  /** Returns true if the connection was re-established since the last call. */
   boolean wasReconnected() {
     return reconnected.getAndSet(false);
   }
 
-  /** Everything may have changed without a hint. */
+  /** Schedules a full refresh, because any status may have changed without a hint. */
   void compareLater() {
     nextAuditNanos.set(redis.nanoTime() + SETTLING.toNanos());
   }
 
-  /** Looks at those who are due. Called every few milliseconds; one look at a time. */
+  /**
+   * Refreshes the users who are due. Called every few milliseconds; only one refresh runs at a
+   * time.
+   */
   void look() {
     long now = redis.nanoTime();
     if (now - nextRepairNanos > 0) {

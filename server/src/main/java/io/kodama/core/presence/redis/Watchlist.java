@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The users whose presence connections of this process watch: which states their watchers have been
- * told, and whose state is to be read again when. Thread-safe; map operations under one lock.
+ * The users whose presence this process watches, the statuses that their watchers have received,
+ * and when each status is next read. Thread-safe: one lock, held for map operations.
  */
 final class Watchlist {
 
   /**
-   * The states that any watcher of a user was told since all of them were last told the same one.
-   * If the present state is the only one among them, no watcher needs to hear it again.
+   * The statuses that any watcher of a user has received since all were last sent the same one. If
+   * the current status is the only one, it need not be sent again.
    */
   private enum Given {
     NOTHING,
@@ -38,10 +38,10 @@ final class Watchlist {
 
   private final Map<UserId, Given> watched = new HashMap<>();
 
-  /** Whose state is to be read again, and the earliest time for it; roughly in that order. */
+  /** The users to refresh, with the earliest time for each, roughly in that order. */
   private final Map<UserId, Long> due = new LinkedHashMap<>();
 
-  /** Those of them who were not watched before. */
+  /** Adds users and returns those who were not already watched. */
   synchronized List<UserId> add(Collection<UserId> users) {
     List<UserId> fresh = new ArrayList<>();
     for (UserId user : users) {
@@ -59,7 +59,9 @@ final class Watchlist {
     }
   }
 
-  /** Someone may have changed; looked at once, however often that is said until then. */
+  /**
+   * Schedules a refresh for a user who may have changed. Repeated calls before it are coalesced.
+   */
   synchronized void lookAt(UserId user, long nowNanos, Duration delay) {
     if (watched.containsKey(user)) {
       due.putIfAbsent(user, nowNanos + delay.toNanos());
@@ -70,7 +72,7 @@ final class Watchlist {
     watched.keySet().forEach(user -> due.putIfAbsent(user, nowNanos));
   }
 
-  /** Takes those who are due; at most so many. */
+  /** Removes and returns the users who are due, up to the given number. */
   synchronized List<UserId> takeDue(int most, long nowNanos) {
     List<UserId> taken = new ArrayList<>();
     Iterator<Map.Entry<UserId, Long>> entries = due.entrySet().iterator();
@@ -86,8 +88,8 @@ final class Watchlist {
   }
 
   /**
-   * The state a watch begins with, which nobody is told. Whether it is news all the same: another
-   * state was answered to somebody before the watch could see changes.
+   * Records the initial status, which is normally not reported. Returns true if it must be reported
+   * because a different status was returned to a caller before the subscription took effect.
    */
   synchronized boolean isNewsAtBeginning(Status status) {
     Given only = Given.only(status.online());
@@ -95,14 +97,14 @@ final class Watchlist {
     return before != null && before != Given.NOTHING && before != only;
   }
 
-  /** States were answered to somebody. */
+  /** Records statuses that were returned to a caller. */
   synchronized void answered(List<Status> statuses) {
     for (Status status : statuses) {
       watched.computeIfPresent(status.userId(), (user, given) -> given.and(status.online()));
     }
   }
 
-  /** Whether a state is news to anybody; if so it counts as told to all. */
+  /** Returns true if any watcher lacks this status, and records it as sent to all. */
   synchronized boolean isNews(Status status) {
     Given only = Given.only(status.online());
     Given before = watched.replace(status.userId(), only);

@@ -1,7 +1,7 @@
 /**
- * Adapter: presence in Redis. {@link io.kodama.presence.redis.RedisPresence} tells which keys there
- * are and why; {@code Sessions} keeps this process's sessions in the {@code Registry}, {@code
- * Watches} learns through {@code ChangeFeed} what changed elsewhere.
+ * Presence in Redis. {@link io.kodama.presence.redis.RedisPresence} documents the keys and the
+ * design. {@code Sessions} keeps this process's sessions in the {@code Registry}, and {@code
+ * Watches} learns of remote changes through {@code ChangeFeed}.
  */
 @NullMarked
 package io.kodama.core.presence.redis;

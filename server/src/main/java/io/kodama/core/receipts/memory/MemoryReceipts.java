@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * Receipts in two halves: what is older than {@link DeliveryReceipts#KEPT} is forgotten at once, by
- * throwing the older half away. Thread-safe.
+ * Keeps receipts in two generations. Receipts older than {@link DeliveryReceipts#KEPT} expire
+ * together when the older generation is discarded. Thread-safe.
  */
 public final class MemoryReceipts implements DeliveryReceipts {
 
@@ -25,7 +25,7 @@ public final class MemoryReceipts implements DeliveryReceipts {
   private volatile Halves halves;
 
   /**
-   * @param nanoClock {@link System#nanoTime}, or a test's
+   * @param nanoClock {@link System#nanoTime}, or a test clock
    */
   public MemoryReceipts(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;

@@ -1,4 +1,4 @@
-/** Adapter: receipts of a single process. */
+/** Delivery receipts for a single process. */
 @NullMarked
 package io.kodama.core.receipts.memory;
 

@@ -17,12 +17,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 
 /**
- * Receipts in one sorted set for each room. What devices say within a fifth of a second is written
- * together, one command for each room; of one user only the last.
+ * Stores delivery receipts in one sorted set per room. Receipts are batched for 200 ms and written
+ * with one command per room, keeping only each user's latest.
  *
- * <p>Keys: {@code kodama:delivered:<room>}, members are user ids, scores are {@code seq}; it
- * expires {@link DeliveryReceipts#KEPT} after it was last written. At most 100,000 receipts wait to
- * be written; past that, and while Redis is away, they are dropped. Thread-safe.
+ * <p>Keys: {@code kodama:delivered:<room>}, with user ids as members and {@code seq} as scores. A
+ * key expires {@link DeliveryReceipts#KEPT} after its last write. At most 100,000 receipts are
+ * buffered; beyond that, and while Redis is unavailable, they are dropped. Thread-safe.
  */
 public final class RedisReceipts implements DeliveryReceipts, AutoCloseable {
 
@@ -37,7 +37,7 @@ public final class RedisReceipts implements DeliveryReceipts, AutoCloseable {
   private final Future<?> writing;
 
   /**
-   * @param redis not closed by this
+   * @param redis not closed by this object
    */
   public RedisReceipts(RedisClients redis) {
     this.redis = redis;
@@ -63,7 +63,7 @@ public final class RedisReceipts implements DeliveryReceipts, AutoCloseable {
   }
 
   private void write(RoomId room, Map<UserId, Long> seqs) {
-    @SuppressWarnings({"unchecked", "rawtypes"}) // an array of a generic type
+    @SuppressWarnings({"unchecked", "rawtypes"}) // generic array creation
     ScoredValue<byte[]>[] values =
         seqs.entrySet().stream()
             .map(entry -> ScoredValue.just((double) entry.getValue(), bytes(entry.getKey())))
@@ -99,7 +99,7 @@ public final class RedisReceipts implements DeliveryReceipts, AutoCloseable {
     return user.toString().getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** What waits is written once more. */
+  /** Flushes the pending receipts. */
   @Override
   public void close() {
     writing.cancel(false);

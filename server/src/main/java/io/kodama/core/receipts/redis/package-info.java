@@ -1,4 +1,4 @@
-/** Adapter: receipts in Redis, for a cluster. */
+/** Delivery receipts in Redis, for a cluster. */
 @NullMarked
 package io.kodama.core.receipts.redis;
 

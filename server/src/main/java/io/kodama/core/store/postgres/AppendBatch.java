@@ -23,13 +23,13 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Drafts that become messages in one transaction, on one connection, used once.
+ * Stores a batch of drafts as messages in one transaction. Single use, on one connection.
  *
- * <p>One trip to the database; a second where one is more than its text ({@link DetailBatch}), and
- * one for those that were messages before. The statements of a trip are sent together, and each
- * takes its own snapshot. The locks of all rooms come first, by one statement, in the order of
- * their ids; what follows hence sees all that earlier holders committed: duplicates are found by
- * reading, and {@code last_seq} is nobody else's until the commit.
+ * <p>Takes one round trip to the database, a second if a message has more than text ({@link
+ * DetailBatch}), and another if there are duplicates. The statements of a round trip are sent
+ * together, and each takes its own snapshot. The first statement locks all rooms in ID order. Later
+ * statements therefore see everything that earlier lock holders committed: a read finds all
+ * duplicates, and no other transaction can change {@code last_seq} before the commit.
  */
 final class AppendBatch {
 
@@ -39,7 +39,7 @@ final class AppendBatch {
   private static final Sql TEXTS =
       Sql.together(Sql.of("messages", "lock_rooms"), APPEND, Sql.of("messages", "commit"));
 
-  /** The whole statement fails when a room is held for longer. */
+  /** Fails entirely if a room stays locked beyond the short lock timeout. */
   private static final Sql TEXTS_UNLESS_HELD = Sql.together(WAIT_HARDLY, TEXTS);
 
   private static final Sql MORE = Sql.together(DetailBatch.QUESTIONS, APPEND);
@@ -53,7 +53,9 @@ final class AppendBatch {
   private final Map<MessageKey, AppendOutcome> decided = new HashMap<>();
 
   /**
-   * @param waits whether for a room that another transaction holds
+   * Creates a batch.
+   *
+   * @param waits whether to wait for a room that another transaction has locked
    */
   AppendBatch(Connection connection, LongSupplier ids, boolean waits) {
     this.connection = connection;
@@ -61,13 +63,13 @@ final class AppendBatch {
     this.waits = waits;
   }
 
-  /** One outcome for each, in order. */
+  /** Returns one outcome per draft, in order. */
   List<AppendOutcome> append(List<Draft> drafts) throws SQLException {
     decide(distinct(drafts));
     return outcomes(drafts, decided);
   }
 
-  /** Those that come first of each message. */
+  /** Returns the first draft for each message key. */
   static List<Draft> distinct(List<Draft> drafts) {
     Map<MessageKey, Draft> distinct = new LinkedHashMap<>();
     drafts.forEach(draft -> distinct.putIfAbsent(MessageKey.of(draft), draft));
@@ -75,9 +77,9 @@ final class AppendBatch {
   }
 
   /**
-   * One for each draft, in order.
+   * Returns one outcome per draft, in order.
    *
-   * @param decided what became of the distinct ones; nothing of those whose sender was no member
+   * @param decided the outcomes of the distinct drafts; has no entry if the sender was not a member
    */
   static List<AppendOutcome> outcomes(List<Draft> drafts, Map<MessageKey, AppendOutcome> decided) {
     List<AppendOutcome> outcomes = new ArrayList<>(drafts.size());
@@ -92,10 +94,12 @@ final class AppendBatch {
     return outcomes;
   }
 
-  /** A draft that is a message now. */
+  /** A draft that was stored as a new message. */
   private record Fresh(Draft draft, Message message) {}
 
-  /** What became of drafts that are all different; nothing of those whose sender was no member. */
+  /**
+   * Stores distinct drafts and records their outcomes. Records none if the sender was not a member.
+   */
   private void decide(List<Draft> drafts) throws SQLException {
     DetailBatch details = new DetailBatch(drafts);
     List<MessageId> newIds = drafts.stream().map(_ -> new MessageId(ids.getAsLong())).toList();

@@ -8,14 +8,14 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The buttons of a message in one column, since a page of history needs them with each message:
- * {@code [["take", "Take it", "primary"], …]}, with an empty text for no style.
+ * Encodes a message's buttons in one column, because history pages need them with every message:
+ * {@code [["take", "Take it", "primary"], …]}. An empty string means no style.
  */
 final class ButtonsJson {
 
   private ButtonsJson() {}
 
-  /** Null for none. */
+  /** Returns null if there are no buttons. */
   static @Nullable String write(List<Button> buttons) {
     return buttons.isEmpty()
         ? null

@@ -31,9 +31,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes of messages in one transaction: one trip to the database locks the rooms and reads what
- * is to be changed, one writes what came of it. Between the two, each change is judged as if it
- * were alone. On one connection, used once.
+ * Applies message changes in one transaction. One round trip locks the rooms and reads the
+ * messages, and another writes the results. In between, each change is evaluated as if it ran
+ * alone. Single use, on one connection.
  */
 public final class ChangeBatch {
 
@@ -58,7 +58,7 @@ public final class ChangeBatch {
 
   private static final Sql NEWEST_ANSWERS = Sql.of("details", "newest_answers");
 
-  /** Whoever answered before so many others is not looked for. */
+  /** The number of newest replies that are scanned for recent authors. */
   private static final int ANSWERS = 200;
 
   private record Answer(long seq, UserId user, Instant at) {}
@@ -67,7 +67,7 @@ public final class ChangeBatch {
 
   private record Own(Place place, UserId user, String reaction) {}
 
-  /** A reaction that was added or taken away. */
+  /** A reaction that was added or removed. */
   private record Turned(long rev, boolean on) {}
 
   private final Connection connection;
@@ -83,11 +83,13 @@ public final class ChangeBatch {
   private final Set<Place> rewritten = new HashSet<>();
   private final Map<Own, Turned> turned = new LinkedHashMap<>();
 
-  /** Threads that lost answers, and which. */
+  /** The deleted replies of each thread. */
   private final Map<Place, Set<Long>> shrunk = new HashMap<>();
 
   /**
-   * @param remote null where all messages lie in the database
+   * Creates a batch.
+   *
+   * @param remote null if all messages are in the database
    */
   public ChangeBatch(Connection connection, @Nullable Remote remote) {
     this.connection = connection;
@@ -112,7 +114,10 @@ public final class ChangeBatch {
     return outcomes.stream().map(this::asStored).toList();
   }
 
-  /** Whoever hears of a state by its {@code rev} must hear the one that was stored. */
+  /**
+   * Returns the stored state for the outcome's {@code rev}, so that one revision never has two
+   * states.
+   */
   private Outcome asStored(Outcome outcome) {
     if (outcome instanceof Outcome.Done(Message message)) {
       Message stored = changed.get(Place.of(message));
@@ -165,8 +170,8 @@ public final class ChangeBatch {
   }
 
   /**
-   * A deleted answer changes the message that begins its thread: first, so that whoever hears of
-   * the deletion by its {@code rev} hears of both.
+   * Deleting a reply also changes the thread's root message. The root gets the earlier {@code rev},
+   * so a client that has reached the deletion has seen both changes.
    */
   private void takeFromThread(Message answer) {
     Long threadSeq = answer.placement().threadSeq();
@@ -204,7 +209,7 @@ public final class ChangeBatch {
     }
   }
 
-  /** Returns the places in which the database has no message. */
+  /** Locks and reads the messages. Returns the positions that have no message in the database. */
   private Set<Place> read(List<Wanted> all) throws SQLException {
     names = new Names();
     Set<RoomId> rooms = new HashSet<>();
@@ -249,7 +254,7 @@ public final class ChangeBatch {
     return places;
   }
 
-  /** What begins the threads that may lose an answer. */
+  /** Reads the root messages of the threads that may lose a reply. */
   private void readThreads(List<Wanted> all) throws SQLException {
     Set<Place> threads = new HashSet<>();
     for (Wanted wanted : all) {
@@ -271,7 +276,7 @@ public final class ChangeBatch {
     }
   }
 
-  /** Where the last answers were deleted, others are the last. */
+  /** Recomputes the latest reply and recent authors of the threads that lost replies. */
   private void nameAnswerers() throws SQLException {
     for (Map.Entry<Place, Set<Long>> entry : shrunk.entrySet()) {
       Message thread = Objects.requireNonNull(changed.get(entry.getKey()));
@@ -284,7 +289,7 @@ public final class ChangeBatch {
     }
   }
 
-  /** Where one of the three who are named took a reaction back, somebody else moves up. */
+  /** Refills a reaction's list of three users after one of them removed the reaction. */
   private void nameReactors() throws SQLException {
     for (Map.Entry<Place, Message> entry : changed.entrySet()) {
       List<Reaction> reactions = new ArrayList<>(entry.getValue().revision().reactions());
@@ -317,8 +322,10 @@ public final class ChangeBatch {
   }
 
   /**
-   * @param except answers that are deleted in this transaction
-   * @param count how many are left
+   * Returns a thread's summary from its newest replies.
+   *
+   * @param except the replies that this transaction deletes
+   * @param count the number of remaining replies
    */
   private Replies newestAnswers(Place thread, Set<Long> except, long count) throws SQLException {
     try (Query statement = NEWEST_ANSWERS.on(connection)) {

@@ -13,9 +13,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The one operation that revokes all credentials of a user, and its counterpart for transactions
+ * The single operation that revokes all credentials of a user, and its counterpart for transactions
  * that issue a credential. Both lock the user's row. A credential is therefore either issued before
- * the revocation, which then removes it, or refused after it.
+ * the revocation, which then removes it, or rejected after it.
  */
 public final class CredentialRevocation {
 
@@ -31,7 +31,7 @@ public final class CredentialRevocation {
   private CredentialRevocation() {}
 
   /**
-   * Must run in a transaction.
+   * Revokes all credentials of a user. Must run in a transaction.
    *
    * @param kept the user's own credential that stays valid, or {@link Credential#NONE}
    * @throws RevokedCredentialException if {@code kept} was already revoked

@@ -24,14 +24,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the messages of a batch are besides their text: whom they name, what they answer, their
- * files, and what follows from it for the threads in which they stand. What is to be known for that
- * is read on the trip that stores the texts, before they are; the rest is written on one more. On
- * one connection, used once.
+ * Stores the details of a batch of messages: mentions, quotes, replies and files, and the resulting
+ * thread updates. The required data is read in the round trip that inserts the messages, before the
+ * insert. The details are written in a second round trip. Single use, on one connection.
  */
 final class DetailBatch {
 
-  /** Asked under the locks of the rooms; {@link #ask} and {@link #read} are for it. */
+  /**
+   * The reads, which run under the room locks. {@link #ask} binds their parameters and {@link
+   * #read} consumes their results.
+   */
   static final Sql QUESTIONS =
       Sql.together(
           Sql.of("changes", "lock_rooms"),
@@ -48,15 +50,17 @@ final class DetailBatch {
           Sql.of("changes", "write_revs"),
           Sql.of("messages", "commit"));
 
-  /** A message that may be answered. */
+  /** A message that is quoted or replied to. */
   private record Answered(boolean deleted, Place thread) {}
 
-  /** Someone who follows a thread. */
+  /** A follower of a thread. */
   private record Follower(Place thread, UserId user) {}
 
   /**
+   * The details to write for one message.
+   *
    * @param skipped null for a message that counts as unread
-   * @param shownSeq null for one that the room shows
+   * @param shownSeq null for a message in the room's main timeline
    */
   private record Row(Message message, @Nullable Long skipped, @Nullable Long shownSeq) {}
 
@@ -99,7 +103,7 @@ final class DetailBatch {
     }
   }
 
-  /** Whether all of them are nothing but text. */
+  /** Returns whether all drafts are plain text. */
   boolean isEmpty() {
     return names.isEmpty()
         && answered.isEmpty()
@@ -139,14 +143,19 @@ final class DetailBatch {
     files.read(results);
   }
 
-  /** Messages that are answered and not known: they are not here, or come with this batch. */
+  /**
+   * Returns the referenced messages that were not found, because they are not in the database or
+   * are part of this batch.
+   */
   Set<Place> unknown() {
     Set<Place> unknown = new HashSet<>(answered);
     unknown.removeAll(known.keySet());
     return unknown;
   }
 
-  /** Messages of the batch that are more than their text, or begin a thread. */
+  /**
+   * Returns the messages of the batch that have details, and the root messages of their threads.
+   */
   Set<Place> detailed() {
     Set<Place> places = new HashSet<>(threadRevs.keySet());
     rows.forEach(row -> places.add(Place.of(row.message())));
@@ -154,10 +163,10 @@ final class DetailBatch {
   }
 
   /**
-   * Completes a message that was stored, and notes what follows from it. Called for all of the
-   * batch, those of a room in their order.
+   * Adds the details to a stored message and records their effects. Must be called for every
+   * message of the batch, in order within each room.
    *
-   * @param draft as its sender wants it
+   * @param draft the message as the sender submitted it
    */
   Stored complete(Message message, Draft draft) {
     Placement wanted = draft.placement();
@@ -185,7 +194,9 @@ final class DetailBatch {
     return new Stored(whole, thread == null ? 0 : answer(whole, thread));
   }
 
-  /** Others of the batch may answer it, when it is known where each will stand. */
+  /**
+   * Records a message that later messages of the batch may reference, once its position is known.
+   */
   private void noteAnswered(Message message) {
     Place place = new Place(message.roomId(), message.seq());
     if (answered.contains(place)) {
@@ -198,7 +209,9 @@ final class DetailBatch {
     }
   }
 
-  /** What was deleted meanwhile is not quoted; its thread goes on. */
+  /**
+   * Drops the quote of a message that has been deleted. The thread of a deleted message continues.
+   */
   private Placement found(RoomId room, Placement wanted) {
     Answered quoted =
         wanted.quoteSeq() == null ? null : known.get(new Place(room, wanted.quoteSeq()));
@@ -211,7 +224,10 @@ final class DetailBatch {
         wanted.quiet());
   }
 
-  /** However many answers there are in a batch, their thread changes once. */
+  /**
+   * Adds a reply to its thread. A thread gets one new revision per batch, regardless of the number
+   * of replies.
+   */
   private long answer(Message answer, long threadSeq) {
     Place thread = new Place(answer.roomId(), threadSeq);
     Replies before = replies.get(thread);
@@ -223,7 +239,7 @@ final class DetailBatch {
     return threadRevs.computeIfAbsent(thread, _ -> revs.merge(answer.roomId(), 1L, Long::sum));
   }
 
-  /** Writes all of it and ends the transaction. */
+  /** Writes all details and commits the transaction. */
   void write(Connection connection) throws SQLException {
     files.write(connection);
     Set<RoomId> changed = new HashSet<>();

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The files that the messages of a batch take up; what is gone meanwhile they do without. */
+/**
+ * Attaches files to the messages of a batch. Files that have been deleted in the meantime are
+ * omitted.
+ */
 public final class FileBatch {
 
   public static final Sql QUESTION = Sql.of("files", "files_to_take");
@@ -62,7 +65,7 @@ public final class FileBatch {
         });
   }
 
-  /** The message with those of the files that are there, behind those that it has. */
+  /** Returns the message with the available files appended to its existing files. */
   public Message complete(Message message, List<FileId> ids) {
     if (ids.isEmpty()) {
       return message;

@@ -19,9 +19,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file as its row has it, and those of a message in one column, since a page of history needs
- * them with each message: {@code [[id, name, type, size, width, height, duration, preview …], …]},
- * 0 for what there is not.
+ * Maps a file row to an attachment, and encodes a message's files in one column, because history
+ * pages need them with every message: {@code [[id, name, type, size, width, height, duration,
+ * preview …], …]}. 0 means an absent value.
  */
 public final class FileRow {
 
@@ -46,7 +46,7 @@ public final class FileRow {
     return width > 0 && height > 0 ? new Shape(width, height) : null;
   }
 
-  /** Null for none. */
+  /** Returns null if there are no files. */
   public static @Nullable String write(List<Attachment> files) {
     if (files.isEmpty()) {
       return null;

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The remote store as one transaction asks it, which holds rooms meanwhile: all answers together
- * may take so long, counted from the first question. On one thread.
+ * Applies one deadline to all calls that a transaction makes to the external store while it holds
+ * room locks. The timeout starts with the first call. Not thread-safe.
  */
 final class HurriedRemoteStore implements RemoteMessageStore {
 
@@ -102,7 +102,7 @@ final class HurriedRemoteStore implements RemoteMessageStore {
     finish(() -> store.forget(number, room, end));
   }
 
-  /** The other one stays open. */
+  /** Does not close the delegate. */
   @Override
   public void close() {}
 }

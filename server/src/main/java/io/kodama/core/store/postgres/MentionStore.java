@@ -11,12 +11,12 @@ import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Where people are named. It is known as soon as a message is stored, edited or deleted. */
+/** The mentions of users. They are up to date as soon as a message is stored, edited or deleted. */
 public final class MentionStore {
 
-  // Mentions on PostgreSQL: one row for each person that a message names, one for everybody,
-  // written in the transaction of the message. So a page costs a few look-ups however long the
-  // history is, and is never behind; a message that names nobody costs nothing.
+  // Mentions in PostgreSQL. The message's transaction writes one row per mentioned user, or one row
+  // for all members. A page therefore costs a few lookups regardless of the length of the history
+  // and is never stale. Messages without mentions cost nothing.
 
   private static final Sql LIST = Sql.of("mentions", "mentions_of_user");
 
@@ -27,10 +27,10 @@ public final class MentionStore {
   }
 
   /**
-   * Messages of the user's rooms that name the user, or everybody but their writer since the user
-   * is in the room; newest first.
+   * Lists the messages in the user's rooms that mention the user, newest first. Includes other
+   * users' mentions of all members that were sent after the user joined.
    *
-   * @throws UnknownCursorException when the cursor is none that an earlier page gave out
+   * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
   public Slice<Listed> mentions(UserId user, @Nullable String cursor, int limit) {
     long before = Keyset.before(cursor);

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a message is besides its text, as a row of {@code message_changes} has it: lists are numbers
- * in a column each, since a page of history needs them with each message.
+ * Maps a message's details to and from a row of {@code message_changes}. Each list is a numeric
+ * array in one column, because history pages need them with every message.
  */
 public final class MessageDetails {
 
@@ -30,7 +30,10 @@ public final class MessageDetails {
   private MessageDetails() {}
 
   /**
-   * @param seq the column that says that there is such a row; the others follow it
+   * Returns the message with its details.
+   *
+   * @param seq the index of the column that shows whether the row exists; the other columns follow
+   *     it
    */
   static Message read(Message message, ResultSet row, int seq) throws SQLException {
     Placement placement =
@@ -53,7 +56,7 @@ public final class MessageDetails {
         .with(revision);
   }
 
-  /** A list of numbers; empty for none. */
+  /** Reads an array column. Returns an empty array for null. */
   static Long[] numbers(ResultSet row, int column) throws SQLException {
     Array numbers = row.getArray(column);
     return numbers == null ? new Long[0] : (Long[]) numbers.getArray();
@@ -72,7 +75,7 @@ public final class MessageDetails {
     return List.copyOf(mentions);
   }
 
-  /** The numbers as a literal; null for none. */
+  /** Returns the mentions as an array literal, or null if there are none. */
   public static @Nullable String write(List<Mention> mentions) {
     return mentions.isEmpty()
         ? null
@@ -96,7 +99,7 @@ public final class MessageDetails {
             Arrays.stream(numbers).skip(3).map(UserId::new).toList());
   }
 
-  /** The numbers as a literal; null for none. */
+  /** Returns the thread summary as an array literal, or null if there is none. */
   static @Nullable String write(@Nullable Replies replies) {
     return replies == null
         ? null

@@ -18,15 +18,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Whom texts name. The names that may stand in them are collected first and looked up together;
- * texts without {@code @} cost nothing. Used once.
+ * Resolves the mentions in a batch of texts. Candidate names are collected first and then looked up
+ * in one query. Texts without {@code @} cost nothing. Single use.
  */
 final class Names {
 
-  /** The question that {@link #ask} and {@link #read} are for. */
+  /** The lookup. {@link #ask} binds its parameters and {@link #read} consumes its result. */
   static final Sql QUESTION = Sql.of("details", "named_users");
 
-  /** Who says names, and where: not everybody may name everybody. */
+  /** An author in a room. Not every author may mention all members. */
   private record Writer(RoomId room, UserId user) {}
 
   private record Name(Writer writer, String text) {}
@@ -34,17 +34,17 @@ final class Names {
   private final Set<Name> possible = new LinkedHashSet<>();
   private final Map<Writer, Map<String, Optional<UserId>>> known = new HashMap<>();
 
-  /** Those who may not name everybody. */
+  /** The authors who may not mention all members. */
   private final Set<Writer> restricted = new HashSet<>();
 
-  /** A text whose names are to be known. */
+  /** Collects the candidate names of a text. */
   void add(RoomId room, UserId writer, String text) {
     for (Mentions.Place place : Mentions.in(text)) {
       place.names().forEach(name -> possible.add(new Name(new Writer(room, writer), name.text())));
     }
   }
 
-  /** Whether no text can name anybody. */
+  /** Returns whether no text can contain a mention. */
   boolean isEmpty() {
     return possible.isEmpty();
   }
@@ -71,7 +71,10 @@ final class Names {
         });
   }
 
-  /** Whom one of the texts names; everybody only if its writer may. */
+  /**
+   * Returns the mentions in a collected text. Includes a mention of all members only if the author
+   * is allowed to use it.
+   */
   List<Mention> in(RoomId room, UserId writer, String text) {
     List<Mention> meant = meant(room, writer, text);
     return restricted.contains(new Writer(room, writer))
@@ -79,7 +82,9 @@ final class Names {
         : meant;
   }
 
-  /** Whether one of the texts names everybody, and its writer may not. */
+  /**
+   * Returns whether a collected text mentions all members although its author is not allowed to.
+   */
   boolean exceed(RoomId room, UserId writer, String text) {
     return restricted.contains(new Writer(room, writer))
         && meant(room, writer, text).stream().anyMatch(mention -> mention.userId() == null);

@@ -14,24 +14,24 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * A part of a room's messages, all of them when it is whole: no {@code seq} is missing.
+ * A range of a room's messages. It is complete if no {@code seq} is missing.
  *
- * @param after the place before the first
- * @param upTo the last place
- * @param messages ascending
- * @param head where the room stood
+ * @param after the exclusive lower bound
+ * @param upTo the inclusive upper bound
+ * @param messages in ascending order
+ * @param head the room's latest position at the time of the read
  */
 public record Part(RoomId room, long after, long upTo, List<Message> messages, RoomHead head) {
 
-  /** Which part is asked for: so many places, or fewer where there are not as many. */
+  /** A request for up to {@code size} positions of a room. */
   public record Asked(RoomId room, long after, long upTo, int size, boolean isLast) {
 
-    /** The first ones after a place. */
+    /** Requests the first messages after a position. */
     public static Asked first(RoomId room, long after, long upTo, int size) {
       return new Asked(room, Math.clamp(after, 0, Long.MAX_VALUE / 2), upTo, size, false);
     }
 
-    /** The last ones up to a place, without what has expired. */
+    /** Requests the last messages up to a position, excluding expired ones. */
     public static Asked last(RoomId room, long after, long upTo, int size) {
       return new Asked(room, Math.max(0, after), Math.max(0, upTo), size, true);
     }
@@ -41,12 +41,12 @@ public record Part(RoomId room, long after, long upTo, List<Message> messages, R
     }
   }
 
-  /** Of a room that is gone. */
+  /** Returns the empty range of a room that does not exist. */
   public static Part none(RoomId room) {
     return new Part(room, 0, 0, List.of(), RoomHead.START);
   }
 
-  /** Whether the room stood there or further on. */
+  /** Returns whether the room had reached at least this position. */
   boolean isAt(RoomHead known) {
     return head.seq() >= known.seq() && head.rev() >= known.rev();
   }
@@ -55,7 +55,7 @@ public record Part(RoomId room, long after, long upTo, List<Message> messages, R
     return messages.size() >= upTo - after;
   }
 
-  /** Places without a message. */
+  /** Returns the positions without a message. */
   List<MessagePlace> missing() {
     Set<Long> there = messages.stream().map(Message::seq).collect(Collectors.toSet());
     return LongStream.rangeClosed(after + 1, upTo)
@@ -64,7 +64,7 @@ public record Part(RoomId room, long after, long upTo, List<Message> messages, R
         .toList();
   }
 
-  /** The same with what was found elsewhere in places without a message. */
+  /** Returns this range with its gaps filled from the given messages. */
   Part with(Map<MessagePlace, Message> found) {
     if (isWhole()) {
       return this;

@@ -7,7 +7,7 @@ import io.kodama.platform.db.Query;
 import java.sql.SQLException;
 import java.util.Collection;
 
-/** Where a message stands. */
+/** The key of a message row: its room and sequence number. */
 public record Place(RoomId room, long seq) {
 
   static Place of(Message message) {
@@ -18,7 +18,7 @@ public record Place(RoomId room, long seq) {
     return new Place(place.roomId(), place.seq());
   }
 
-  /** Hands places to a statement, as two lists. */
+  /** Binds positions to a statement as two array parameters. */
   public static void set(Query statement, String rooms, String seqs, Collection<Place> places)
       throws SQLException {
     statement.setLongs(rooms, places, place -> place.room().value());

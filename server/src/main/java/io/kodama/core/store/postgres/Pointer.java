@@ -14,14 +14,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of a list that leads to a message, such as the answers of a thread.
+ * A list row that references a message, such as a reply in a thread.
  *
- * @param message null where it lies in the remote store
- * @param item what stands in the list for it
+ * @param message null if the message is in the external store
+ * @param item converts the message to the list's item
  */
 record Pointer<T>(MessagePlace place, @Nullable Message message, Function<Message, T> item) {
 
-  /** Of a row as {@link Rows#changedMessage} reads it, which may have nothing but the place. */
+  /**
+   * Reads a row in the format of {@link Rows#changedMessage}, which may contain only the position.
+   */
   static <T> Pointer<T> read(ResultSet row, int offset, Function<Message, T> item)
       throws SQLException {
     MessagePlace place = new MessagePlace(new RoomId(row.getLong(1)), row.getLong(offset + 2));
@@ -29,13 +31,13 @@ record Pointer<T>(MessagePlace place, @Nullable Message message, Function<Messag
     return new Pointer<>(place, isHere ? Rows.changedMessage(row, offset) : null, item);
   }
 
-  /** A row of a list that has pages, and what the next page goes on from if one ends with it. */
+  /** A row of a paginated list, with the cursor for the page after it. */
   record Entry<T>(Pointer<T> pointer, String cursor) {}
 
   /**
-   * A page. Its rows say whether and where the list goes on, not their messages, which may be gone.
+   * Returns a page. The rows determine the next cursor, because their messages may no longer exist.
    *
-   * @param rows one more than the page takes, when there are more
+   * @param rows up to {@code limit + 1} rows; the extra row indicates a next page
    */
   static <T> Slice<T> slice(PostgresDatabase database, List<Entry<T>> rows, int limit) {
     return new Slice<>(
@@ -43,7 +45,7 @@ record Pointer<T>(MessagePlace place, @Nullable Message message, Function<Messag
         rows.size() > limit ? rows.get(limit - 1).cursor() : null);
   }
 
-  /** The items, in order, but for those of a room that has just been deleted. */
+  /** Resolves references to items, in order. Omits those of a room that has just been deleted. */
   static <T> List<T> follow(PostgresDatabase database, List<Pointer<T>> pointers) {
     List<MessagePlace> elsewhere =
         pointers.stream().filter(one -> one.message() == null).map(Pointer::place).toList();

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Changes of messages on PostgreSQL. */
+/** The PostgreSQL implementation of {@link ChangeStore}. */
 public final class PostgresChangeStore implements ChangeStore {
 
   private static final Sql AFTER = Sql.of("changes", "changes_after");
@@ -199,7 +199,11 @@ public final class PostgresChangeStore implements ChangeStore {
               .reactions()
               .there(place)
               .map(all -> reactors(all, reaction, before))
-              .orElseGet(() -> reactorsHere(place, reaction, before, limit + 1)); // came in since
+              .orElseGet(
+                  () ->
+                      reactorsHere(
+                          place, reaction, before,
+                          limit + 1)); // moved back to the database in the meantime
     }
     boolean hasMore = rows.size() > limit;
     List<Reactor> page = hasMore ? rows.subList(0, limit) : rows;

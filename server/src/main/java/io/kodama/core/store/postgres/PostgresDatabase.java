@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * cleanup. Thread-safe.
  */
 public final class PostgresDatabase extends Database {
-  /** For another store, while a session holds locks here. */
+  /** The timeout for calls to the external store while a transaction holds locks. */
   static final Duration PATIENCE_IN_TRANSACTION =
       SessionSettings.IDLE_IN_TRANSACTION.minusSeconds(1);
 
@@ -51,17 +51,20 @@ public final class PostgresDatabase extends Database {
   }
 
   /**
-   * Has messages lie in a remote store from now on, which is closed with this database. To be said
-   * before the first question about messages.
+   * Enables an external message store, which is closed with this database. Call it before the first
+   * message query.
    *
-   * @param takesNew whether new ones go there too; otherwise what lies there is only read
-   * @param stay how long a message is here that was changed, or is more than its text
+   * @param takesNew whether new messages are written there; otherwise it is only read
+   * @param stay how long a changed message or a message with details remains in the database
    */
   public void keepMessagesIn(RemoteMessageStore store, boolean takesNew, Duration stay) {
     remote = Remote.of(this, store, takesNew, stay);
   }
 
-  /** Whether some messages may lie in such a store: without it the history has holes. */
+  /**
+   * Returns whether messages may be in an external store, without which the history would have
+   * gaps.
+   */
   public boolean needsRemoteStore() {
     return autocommit(
         "look whether messages lie elsewhere",
@@ -72,12 +75,12 @@ public final class PostgresDatabase extends Database {
         });
   }
 
-  /** Null where all messages lie here. */
+  /** Returns the external store, or null if all messages are in the database. */
   public @Nullable Remote remote() {
     return remote;
   }
 
-  /** The same for one transaction. */
+  /** Returns the external store with a deadline for one transaction, or null if there is none. */
   public @Nullable Remote remoteInTransaction() {
     Remote elsewhere = remote;
     return elsewhere == null ? null : elsewhere.hurried();

@@ -34,7 +34,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Messages on PostgreSQL. */
+/** The PostgreSQL implementation of {@link MessageStore}. */
 public final class PostgresMessageStore implements MessageStore {
 
   private static final Sql WAITING_FILES = Sql.of("files", "waiting_files");
@@ -48,8 +48,10 @@ public final class PostgresMessageStore implements MessageStore {
   private final SelectedPages selected;
 
   /**
-   * @param ids new message ids; should one ever repeat, the database refuses it and the batch is
-   *     run again with others
+   * Creates the store.
+   *
+   * @param ids generates message IDs; if one repeats, the database rejects it and the batch is
+   *     retried with new IDs
    */
   public PostgresMessageStore(PostgresDatabase database, LongSupplier ids) {
     this.database = database;
@@ -81,8 +83,9 @@ public final class PostgresMessageStore implements MessageStore {
   }
 
   /**
-   * In one transaction, or in several while the other store is slow. When one of these fails, those
-   * before it stand: whoever calls again with the same batch finds them as repeats.
+   * Appends in one transaction, or in several while the external store is slow. If one of them
+   * fails, the earlier ones remain committed, and a retry of the batch reports their messages as
+   * duplicates.
    */
   private List<AppendOutcome> append(Remote remote, List<Draft> drafts, boolean waits) {
     List<AppendOutcome> outcomes = new ArrayList<>(drafts.size());
@@ -109,7 +112,8 @@ public final class PostgresMessageStore implements MessageStore {
       isCommitted = true;
       return outcomes;
     } catch (StoreUnavailableException e) {
-      boolean wasHeldUp = !waits && written.isEmpty(); // by somebody who held a room
+      boolean wasHeldUp =
+          !waits && written.isEmpty(); // blocked by a room lock, not by the external store
       if (!wasHeldUp) {
         remote.pace().failed(drafts.size());
       }
@@ -121,7 +125,9 @@ public final class PostgresMessageStore implements MessageStore {
     }
   }
 
-  /** The driver would store a question mark for half a surrogate pair, without a word. */
+  /**
+   * Validates a draft. The driver would silently store an unpaired surrogate as a question mark.
+   */
   private static void requireText(Draft draft) {
     MessageText.Check check = MessageText.check(draft.messageType(), draft.content());
     boolean isGood =
@@ -155,10 +161,12 @@ public final class PostgresMessageStore implements MessageStore {
     return selected.page(room, selection, range, limit, known);
   }
 
-  /** Messages as one moment saw them, and the newest change of their room up to then. */
+  /** Messages from one snapshot, with the room's latest revision in that snapshot. */
   private record Run(List<Message> messages, long rev) {}
 
-  /** Since no seq is missing, how many rows there must be says whether a standby has them all. */
+  /**
+   * Because {@code seq} has no gaps, the expected row count shows whether a standby has caught up.
+   */
   private MessagePage pageAfter(RoomId room, long seq, long upTo, int limit, RoomHead known) {
     long after = Math.max(0, seq);
     long length = Math.min(limit + 1L, upTo - after);
@@ -183,10 +191,7 @@ public final class PostgresMessageStore implements MessageStore {
     return cut(run, limit, true);
   }
 
-  /**
-   * Drops the one row that was read only to know whether there is more; descending rows are turned
-   * round.
-   */
+  /** Drops the extra row that was read to detect a next page, and reverses descending rows. */
   private static MessagePage cut(Run run, int limit, boolean descending) {
     List<Message> rows = run.messages();
     boolean hasMore = rows.size() > limit;
@@ -285,7 +290,10 @@ public final class PostgresMessageStore implements MessageStore {
         });
   }
 
-  /** Adds those that lie elsewhere, or came from there since they were looked for here. */
+  /**
+   * Adds the keys of messages that are in the external store or have moved back since the local
+   * lookup.
+   */
   private Set<MessageKey> withRemote(
       Remote remote, Collection<MessageKey> keys, Set<MessageKey> here) {
     Set<MessageKey> others = new HashSet<>(keys);

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
-/** Moves between PostgreSQL and its remote store. */
+/** Migrates messages between PostgreSQL and the external message store. */
 public final class PostgresRemoteMoves implements RemoteMoves {
 
   private static final Sql NEXT_ROW = Sql.of("remote_moves", "next_row");
@@ -40,7 +40,9 @@ public final class PostgresRemoteMoves implements RemoteMoves {
   private final PostgresDatabase database;
 
   /**
-   * @param database that was told of a remote store
+   * Creates the migration.
+   *
+   * @param database must have an external store configured
    */
   public PostgresRemoteMoves(PostgresDatabase database) {
     this.database = database;
@@ -61,7 +63,10 @@ public final class PostgresRemoteMoves implements RemoteMoves {
     }
   }
 
-  /** They may not have seen what was just decided, and put messages there still. */
+  /**
+   * Waits for transactions that started before the switch, because they may still write to the
+   * external store.
+   */
   private void awaitOlderTransactions() {
     long newest = ask(NEWEST, _ -> {}, row -> row.getLong(1));
     while (!ask(ARE_OVER, asked -> asked.set("transaction", newest), row -> row.getBoolean(1))) {
@@ -69,7 +74,7 @@ public final class PostgresRemoteMoves implements RemoteMoves {
     }
   }
 
-  /** What a statement answers in one row. */
+  /** Runs a query that returns exactly one row. */
   private <T> T ask(Sql question, Database.Values values, Query.Reader<T> reader) {
     return database.autocommit(
         "look after a move of messages",
@@ -81,7 +86,7 @@ public final class PostgresRemoteMoves implements RemoteMoves {
         });
   }
 
-  /** Some places of a room. */
+  /** A range of positions in a room. */
   private record Window(RoomId room, long from, long to) {
 
     static Window at(RoomId room, long from) {
@@ -150,7 +155,10 @@ public final class PostgresRemoteMoves implements RemoteMoves {
         });
   }
 
-  /** Those that came in lately are left to the servers, which move them when their stay is over. */
+  /**
+   * Skips messages that recently moved into the database. The servers move those when their
+   * retention period ends.
+   */
   private int moveOut(Window window) {
     List<Place> places =
         database.autocommit(
@@ -221,7 +229,10 @@ public final class PostgresRemoteMoves implements RemoteMoves {
             new RemoteLosses(connection, remote().hurried(), ids).giveUp(window.part(), now));
   }
 
-  /** Nobody would take away there what is on the list afterwards. */
+  /**
+   * Finishes the pending deletions in the external store first, because nothing would process them
+   * afterwards.
+   */
   @Override
   public void endUse() {
     RemoteSweep sweep = new RemoteSweep(database, remote());

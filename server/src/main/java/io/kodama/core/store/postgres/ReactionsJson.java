@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reactions to a message in one column, since a page of history needs them with each message:
- * {@code [["👍", 12, 7, 5, 9], …]}, each with its count and the users who are named.
+ * Encodes a message's reactions in one column, because history pages need them with every message:
+ * {@code [["👍", 12, 7, 5, 9], …]}. Each reaction is followed by its count and the listed user IDs.
  */
 final class ReactionsJson {
 
@@ -23,7 +23,7 @@ final class ReactionsJson {
 
   private ReactionsJson() {}
 
-  /** Null for none. */
+  /** Returns null if there are no reactions. */
   static @Nullable String write(List<Reaction> reactions) {
     if (reactions.isEmpty()) {
       return null;

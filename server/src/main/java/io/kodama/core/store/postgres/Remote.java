@@ -8,28 +8,28 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What there is where messages lie in a remote store. The database has a message only while
- * something happens with it; it keeps the lists that lead to messages. So statements fall into
- * three kinds:
+ * The state and helpers for running with an external message store. The database then holds a
+ * message only while it is being worked on, but keeps the lists that reference messages. There are
+ * three kinds of statements:
  *
  * <ul>
- *   <li>Those that change a message, answer it or keep it for later are the same as ever. The
- *       message comes in before ({@link RemoteArrivals}), and goes back a while after ({@link
- *       RemoteDepartures}).
- *   <li>Those that read a list are the same too, and may answer places without messages ({@link
- *       Pointer}): threads and mentions.
- *   <li>Those about any message have a counterpart in {@code remote.sql}: appending ({@link
- *       RemoteAppend}), pages ({@link RemotePages}), changes ({@link RemoteChanges}), reactions
- *       ({@link RemoteReactions}), notices ({@link RemoteNotices}), deleted rooms ({@link
- *       RemoteSweep}), and the newest message of each room, the search, archives and retention
- *       ({@link RemoteRows} reads for all of them).
+ *   <li>Those that change, reply to or save a message are the same as without an external store.
+ *       The message is moved into the database first ({@link RemoteArrivals}) and moved back later
+ *       ({@link RemoteDepartures}).
+ *   <li>Those that read a list (threads and mentions) are also the same, but may return positions
+ *       without messages ({@link Pointer}).
+ *   <li>Those that access arbitrary messages have a counterpart in {@code remote.sql}: appending
+ *       ({@link RemoteAppend}), pages ({@link RemotePages}), changes ({@link RemoteChanges}),
+ *       reactions ({@link RemoteReactions}), notifications ({@link RemoteNotices}), deleted rooms
+ *       ({@link RemoteSweep}), and each room's newest message, search, data export and retention
+ *       (all read through {@link RemoteRows}).
  * </ul>
  *
- * @param store as its users may ask it: {@link #hurried} in a transaction
- * @param takesNew whether new messages go there too; else the database keeps them, and the store
- *     only has what is there already
- * @param stay how long a message is in the database before it goes there
- * @param unsettled rooms above whose end there may be texts, since an append came to no commit
+ * @param store the external store; use {@link #hurried} inside a transaction
+ * @param takesNew whether new messages are written there; otherwise they stay in the database and
+ *     the store serves only its existing messages
+ * @param stay how long a message stays in the database before it moves to the external store
+ * @param unsettled rooms that may have entries above their head because an append did not commit
  */
 public record Remote(
     PostgresDatabase database,
@@ -52,7 +52,10 @@ public record Remote(
         ConcurrentHashMap.newKeySet());
   }
 
-  /** The same for one transaction, whose session is ended when it stands still for too long. */
+  /**
+   * Returns a view with a deadline for one transaction, because the database terminates a session
+   * that is idle in a transaction for too long.
+   */
   Remote hurried() {
     RemoteMessageStore hurried =
         new HurriedRemoteStore(store, PostgresDatabase.PATIENCE_IN_TRANSACTION);

@@ -26,14 +26,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@link AppendBatch} does, where there is a remote store. On one connection, used once.
+ * The counterpart of {@link AppendBatch} for an external store. Single use, on one connection.
  *
- * <p>The rooms are locked first. Then it is known which drafts are messages already, here or there,
- * and which {@code seq} is next; the plain ones are put in their places there, and the commit ends
- * the rooms behind them. Whatever fails before it leaves nothing that anybody sees: what is there
- * above a room's end is replaced by the next batch, whose number is greater, and a write of this
- * one that arrives later still loses against it. Messages that are more than their text are stored
- * in the database, with all that follows from them, and go there later ({@link RemoteDepartures}).
+ * <p>It first locks the rooms, which fixes the next {@code seq} and shows which drafts are
+ * duplicates in either store. It then writes the plain messages to the external store, and the
+ * commit advances the rooms' heads past them. A failure before the commit leaves nothing visible:
+ * the next batch has a greater write number and replaces the entries above a room's head, even if a
+ * write of this batch arrives later. Messages with details are stored in the database with all
+ * their effects and are moved later ({@link RemoteDepartures}).
  */
 final class RemoteAppend {
 
@@ -60,14 +60,18 @@ final class RemoteAppend {
   private final Map<MessageKey, AppendOutcome> decided = new HashMap<>();
   private final Map<RoomId, Long> ends = new HashMap<>();
 
-  /** Of the writes of this transaction, and whether new messages go to the store by it. */
+  /**
+   * This transaction's write number, and whether new messages currently go to the external store.
+   */
   private record WriteNumber(long value, boolean takesNew) {}
 
   /**
-   * @param remote for this transaction
-   * @param waits whether for a room that another transaction holds
-   * @param written told the rooms whose texts are about to be put there, before it is known whether
-   *     that comes to a commit
+   * Creates a batch.
+   *
+   * @param remote the view for this transaction
+   * @param waits whether to wait for a room that another transaction has locked
+   * @param written receives the rooms that are about to be written to the external store, before it
+   *     is known whether the transaction commits
    */
   RemoteAppend(
       Connection connection,
@@ -83,11 +87,13 @@ final class RemoteAppend {
   }
 
   /**
-   * @param known the place of the message that it is already, if that is here
+   * The state of a draft.
+   *
+   * @param known the {@code seq} of its existing message, if that is in the database
    */
   private record State(Draft draft, @Nullable Long known, boolean isAllowed) {}
 
-  /** One outcome for each, in order. */
+  /** Returns one outcome per draft, in order. */
   List<AppendOutcome> append(List<Draft> all) throws SQLException {
     List<Draft> drafts = AppendBatch.distinct(all);
     DetailBatch details = new DetailBatch(drafts);
@@ -141,7 +147,10 @@ final class RemoteAppend {
     statement.setTimes("accepted", drafts, AppendBatch::timestamp);
   }
 
-  /** The same once the messages are here that the drafts answer. */
+  /**
+   * Brings the referenced messages into the database and, if any were missing, reads the details
+   * again.
+   */
   private DetailBatch withAnswered(DetailBatch details, List<Draft> drafts) throws SQLException {
     if (!remote.arrivals().bringIn(connection, details.unknown())) {
       return details;
@@ -155,7 +164,7 @@ final class RemoteAppend {
     return again;
   }
 
-  /** Finds what is a message already. */
+  /** Finds the drafts that are already stored. */
   private void recognise(List<State> states) throws SQLException {
     List<MessagePlace> here = new ArrayList<>(0);
     Set<MessageKey> others = new HashSet<>();

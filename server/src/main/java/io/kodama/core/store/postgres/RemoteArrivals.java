@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * How messages come out of the remote store and into the database, because something is about to
- * happen with them: they are changed, answered, or kept for later. They get the rows that they
- * would have without that store, so every statement works on them as ever. Their copies are then
- * erased ({@link RemoteSweep}), and after a while they go back ({@link RemoteDepartures}).
+ * Moves messages from the external store into the database before they are changed, replied to or
+ * saved. They get the same rows as without an external store, so all statements work on them
+ * unchanged. Their external copies are then erased ({@link RemoteSweep}), and later they are moved
+ * back ({@link RemoteDepartures}).
  */
 public final class RemoteArrivals {
 
@@ -36,7 +36,7 @@ public final class RemoteArrivals {
     this.store = store;
   }
 
-  /** Has messages be in the database until the transaction ends. Locks their rooms. */
+  /** Ensures that messages are in the database until the transaction ends. Locks their rooms. */
   public void keep(Connection connection, Collection<Place> places) throws SQLException {
     lock(connection, places.stream().map(Place::room).collect(Collectors.toSet()));
     bringIn(connection, places);
@@ -50,10 +50,10 @@ public final class RemoteArrivals {
   }
 
   /**
-   * Brings in those of some messages that are not here, and what begins their threads. Their rooms
-   * are locked.
+   * Loads the given messages that are not in the database, and the root messages of their threads.
+   * Their rooms must be locked.
    *
-   * @return whether any came
+   * @return whether any message was loaded
    */
   boolean bringIn(Connection connection, Collection<Place> places) throws SQLException {
     List<MessagePlace> absent = places.isEmpty() ? List.of() : absent(connection, places);
@@ -76,7 +76,7 @@ public final class RemoteArrivals {
     }
   }
 
-  /** Gives rows to messages that have none. Their rooms are locked. */
+  /** Inserts the rows of messages that have none. Their rooms must be locked. */
   void admit(Connection connection, List<Message> messages) throws SQLException {
     long number = RemoteNumbers.next(connection);
     try (Query statement = ROWS.on(connection)) {

@@ -22,12 +22,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changed messages in the order of their {@code rev}, for whoever is so far behind that some have
- * moved to the remote store since. Those who keep up are answered by the database alone.
+ * Reads changed messages in {@code rev} order for readers that are so far behind that some of the
+ * messages have moved to the external store. Readers that keep up are served by the database alone.
  *
- * <p>Both stores say which message had which {@code rev}, the database first: one that leaves it in
- * between is named twice, and not missed. A message that has a greater {@code rev} by now comes
- * with that one.
+ * <p>Both stores record which message had which {@code rev}. The database is read first, so a
+ * message that moves in between is listed twice and never missed. A message that now has a greater
+ * {@code rev} is returned at that revision.
  */
 public final class RemoteChanges {
 
@@ -38,10 +38,10 @@ public final class RemoteChanges {
   private static final int FEWEST_READ = 100;
   private static final int MOST_READ = 1_000;
 
-  /** So many messages may be read all at once, to see which were changed. */
+  /** Up to this many messages may be read at once to find the changed ones. */
   private static final int FEW_MESSAGES = 5_000;
 
-  /** So many changes are passed in the time that one message is read. */
+  /** The number of changes that can be scanned in the time that reading one message takes. */
   private static final int CHANGES_FOR_A_MESSAGE = 10;
 
   private final PostgresDatabase database;
@@ -53,8 +53,8 @@ public final class RemoteChanges {
   }
 
   /**
-   * For each room the {@code rev} after which all changes are in the database. It only grows, so it
-   * also holds for what the database has answered before.
+   * Returns, for each room, the {@code rev} after which all changes are in the database. It only
+   * increases, so it also applies to earlier reads from the database.
    */
   public Map<RoomId, Long> reach(Collection<RoomId> rooms) {
     Map<RoomId, Long> revs = new HashMap<>();
@@ -73,28 +73,32 @@ public final class RemoteChanges {
     return reach(List.of(room)).getOrDefault(room, 0L);
   }
 
-  /** Whether the remote store has lost the newest change of a room that was moved there. */
+  /**
+   * Returns whether the external store has lost the newest change of a room that was moved there.
+   */
   boolean lacksNewest(RoomId room) {
     long reach = reach(room);
     return reach > 0
         && remote.store().changes(room, reach - 1, reach).isEmpty()
-        && reach(room) > 0; // else the room has been deleted meanwhile
+        && reach(room) > 0; // otherwise the room has just been deleted
   }
 
-  /** As {@link io.kodama.core.store.ChangeStore#after}. */
+  /** Implements {@link io.kodama.store.ChangeStore#after}. */
   ChangePage after(RoomId room, long rev, long minSeq, int limit) {
     Found found = find(new Wanted(room, rev, Long.MAX_VALUE, minSeq), limit + 1);
     return ChangePage.first(found.messages(), limit, found.lastRev());
   }
 
-  /** The first messages whose {@code rev} is after one and up to another. */
+  /**
+   * Returns the first messages with a {@code rev} after one revision, up to and including another.
+   */
   public List<Message> between(RoomId room, long afterRev, long toRev, int limit) {
     return find(new Wanted(room, afterRev, toRev, 0), limit).messages();
   }
 
   /**
-   * As {@link io.kodama.core.store.ChangeStore#ownReactions}, of the messages that have moved
-   * since.
+   * Implements {@link io.kodama.store.ChangeStore#ownReactions} for the messages that have moved to
+   * the external store.
    */
   List<OwnReaction> ownReactions(RoomId room, long afterRev, long toRev) {
     long reach = reach(room);
@@ -119,7 +123,9 @@ public final class RemoteChanges {
   }
 
   /**
-   * @param lastRev where the room stood before they were read
+   * The messages found.
+   *
+   * @param lastRev the room's latest revision before they were read
    */
   private record Found(List<Message> messages, long lastRev) {}
 
@@ -146,7 +152,10 @@ public final class RemoteChanges {
     return new Found(List.copyOf(found), first.head().rev());
   }
 
-  /** Who holds the newest messages is not led past all that expired meanwhile. */
+  /**
+   * Scans by {@code seq}, so that a reader who has only the newest messages need not go through all
+   * the expiries in between.
+   */
   private List<Message> bySeq(Wanted wanted, int count) {
     Part.Asked part =
         Part.Asked.first(wanted.room(), wanted.minSeq() - 1, Long.MAX_VALUE, FEW_MESSAGES);
@@ -174,7 +183,9 @@ public final class RemoteChanges {
         .toList();
   }
 
-  /** Adds the messages that are still as these changes left them, until there are so many. */
+  /**
+   * Adds the messages whose current {@code rev} matches these changes, until the count is reached.
+   */
   private void read(RoomId room, List<Changed> changes, List<Message> found, int count) {
     for (int from = 0; from < changes.size() && found.size() < count; ) {
       int most = Math.clamp(count - found.size(), FEWEST_READ, MOST_READ);
@@ -190,7 +201,7 @@ public final class RemoteChanges {
     }
   }
 
-  /** What the database knows of a window, and where the room stood then. */
+  /** The changes of a window that are in the database, with the room's head at that time. */
   private record Here(List<Changed> changes, RoomHead head, long reach) {}
 
   private record Row(@Nullable Changed changed, RoomHead head, long reach) {}

@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Hands whole messages to a statement, a list for each column. */
+/** Binds messages to a statement as one array per column. */
 final class RemoteColumns {
 
   private RemoteColumns() {}
 
-  /** Those of {@code messages}. */
+  /** Binds the columns of {@code messages}. */
   static void set(Query statement, List<Message> messages) throws SQLException {
     statement.setLongs("room_ids", messages, message -> message.roomId().value());
     statement.setLongs("seqs", messages, Message::seq);
@@ -26,7 +26,10 @@ final class RemoteColumns {
     statement.setTimes("accepted", messages, Message::timestamp);
   }
 
-  /** Those of {@code message_changes} for which the row does not stay when a message leaves. */
+  /**
+   * Binds the columns of {@code message_changes} that are not retained when a message moves to the
+   * external store.
+   */
   static void setDetails(Query statement, List<Message> messages) throws SQLException {
     statement.setLongs("room_ids", messages, message -> message.roomId().value());
     statement.setLongs("seqs", messages, Message::seq);
@@ -42,7 +45,7 @@ final class RemoteColumns {
 
   private record Row(MessagePlace place, GivenReaction given) {}
 
-  /** Those of {@code reactions}. */
+  /** Binds the columns of {@code reactions}. */
   static void setReactions(Query statement, Map<MessagePlace, List<GivenReaction>> reactions)
       throws SQLException {
     List<Row> rows = new ArrayList<>();

@@ -21,18 +21,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
- * How messages go from the database to the remote store, with all that has happened to them.
+ * Moves messages, with all their changes, from the database to the external store.
  *
  * <ol>
- *   <li>Their places are announced: listed to be erased, still without a number. So no copy is left
- *       behind of a message that fails to move, and may be deleted here one day.
- *   <li>One transaction locks their rooms, takes the announcements back, puts the messages there,
- *       reads them again, and deletes their rows.
+ *   <li>Their positions are first queued for erasure, without a write number yet. This ensures that
+ *       no copy remains of a message that fails to move and is later deleted in the database.
+ *   <li>One transaction locks their rooms, removes those queue entries, writes the messages to the
+ *       external store, reads them back and deletes their rows.
  * </ol>
  *
- * <p>No erasure can hit a message that has moved: the number of the write is taken after the
- * announcement was taken back, and so is greater than that of any erasure that was ever sent for
- * the place.
+ * <p>An erasure cannot affect a message that has moved: the write number is allocated after the
+ * queue entry is removed, so it is greater than that of any erasure ever sent for the position.
  */
 final class RemoteDepartures {
 
@@ -50,7 +49,7 @@ final class RemoteDepartures {
           Sql.of("remote_moves", "delete_details"),
           Sql.of("remote_moves", "delete_moved"));
 
-  /** Few enough that who writes in the rooms waits for some hundredths of a second. */
+  /** Small enough that writers in the rooms wait only a few hundredths of a second. */
   static final int PLACES_AT_ONCE = 1_000;
 
   private static final int ROOMS_AT_ONCE = 20;
@@ -63,7 +62,10 @@ final class RemoteDepartures {
     this.remote = remote;
   }
 
-  /** Moves some of those whose stay is over; whether there may be more. */
+  /**
+   * Moves a batch of messages whose time in the database has expired. Returns whether more may be
+   * due.
+   */
   boolean step() {
     if (!remote.takesNew()) {
       return false;
@@ -85,9 +87,9 @@ final class RemoteDepartures {
   }
 
   /**
-   * Those that have to stay are looked at again the next day.
+   * Moves messages. Those that must stay are checked again the next day.
    *
-   * @return how many were moved
+   * @return the number of messages moved
    */
   int move(List<Place> places) {
     database.write(
@@ -121,7 +123,10 @@ final class RemoteDepartures {
     return moved.size();
   }
 
-  /** After the locks: whoever has these is waited for when messages begin to be brought back. */
+  /**
+   * Call this after locking the rooms: a migration back to the database waits for transactions that
+   * already hold locks.
+   */
   private static boolean isTaking(Connection connection) throws SQLException {
     try (Query statement = IS_TAKING.on(connection)) {
       return statement.one(row -> row.getBoolean(1)).orElseThrow();

@@ -20,9 +20,10 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 
 /**
- * Gives up messages that are in neither store. No {@code seq} may be missing, so a placeholder
- * takes each place, and is deleted as any message is: clients and the search hear of it. It has the
- * time of the message before it, and an author who has no account. On one connection.
+ * Replaces messages that are in neither store. Because {@code seq} must have no gaps, each position
+ * gets a placeholder, which is then deleted like any message so that clients and the search index
+ * are notified. A placeholder has the timestamp of the preceding message and an author without an
+ * account. Bound to one connection.
  */
 final class RemoteLosses {
 
@@ -36,7 +37,9 @@ final class RemoteLosses {
   private final LongSupplier ids;
 
   /**
-   * @param remote for this transaction
+   * Creates an instance.
+   *
+   * @param remote the view for this transaction
    */
   RemoteLosses(Connection connection, Remote remote, LongSupplier ids) {
     this.connection = connection;
@@ -45,8 +48,8 @@ final class RemoteLosses {
   }
 
   /**
-   * What grows with {@code seq} in a room: the id of a message. That of a placeholder is new, so
-   * its client id holds that of the message before it.
+   * Returns a key that increases with {@code seq} within a room, which is normally the message ID.
+   * A placeholder has a new ID, so its client ID stores the key of the preceding message.
    */
   static long order(Message message) {
     return message.userId().equals(NOBODY)
@@ -55,8 +58,10 @@ final class RemoteLosses {
   }
 
   /**
-   * @param part of a room that is locked, and whole before this part
-   * @return how many were given up
+   * Replaces the lost messages in a range.
+   *
+   * @param part a range of a locked room that has no gaps before the range
+   * @return the number of messages replaced
    */
   int giveUp(Part.Asked part, Instant now) throws SQLException {
     List<Message> placeholders = new ArrayList<>();

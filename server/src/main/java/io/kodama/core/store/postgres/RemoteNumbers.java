@@ -11,14 +11,13 @@ import java.util.WeakHashMap;
 import org.postgresql.PGConnection;
 
 /**
- * Numbers for writes to the remote store: under a room's lock each is greater than all that were
- * ever taken there.
+ * Allocates write numbers for the external store. Under a room's lock, each number is greater than
+ * all numbers ever allocated for that room.
  *
- * <p>A sequence alone does not promise that. What it gave to a transaction that never committed, it
- * may give again when the database has crashed, or was brought back from a backup, and what that
- * transaction wrote to the other store would win over its successors. No session outlives a crash,
- * so each begins an epoch of its own, and commits it, before it writes. {@link SessionPooling}
- * ensures that a connection is one session.
+ * <p>A sequence alone does not guarantee this. After a crash or a restore from backup, it may
+ * reissue a value that an uncommitted transaction used, and that transaction's external write would
+ * then win over its successors. No session survives a crash, so each session starts and commits its
+ * own epoch before it writes. {@link SessionPooling} ensures that a connection is one session.
  */
 public final class RemoteNumbers {
 
@@ -32,13 +31,17 @@ public final class RemoteNumbers {
   private final boolean takesNew;
 
   /**
-   * @param takesNew whether messages come to lie there
+   * Creates an allocator.
+   *
+   * @param takesNew whether new messages are written to the external store
    */
   RemoteNumbers(boolean takesNew) {
     this.takesNew = takesNew;
   }
 
-  /** To be called before a transaction that takes numbers. */
+  /**
+   * Starts the session's epoch if necessary. Call it before a transaction that allocates numbers.
+   */
   void begin(Connection connection) throws SQLException {
     PGConnection session = connection.unwrap(PGConnection.class);
     if (!begun.contains(session)) {
@@ -50,7 +53,7 @@ public final class RemoteNumbers {
     }
   }
 
-  /** The next one; the rooms that it is for are locked. */
+  /** Returns the next write number. The affected rooms must be locked. */
   static long next(Connection connection) throws SQLException {
     try (Query statement = NEXT.on(connection)) {
       return statement.one(row -> row.getLong(1)).orElseThrow();

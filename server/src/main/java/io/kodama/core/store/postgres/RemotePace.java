@@ -1,14 +1,17 @@
 package io.kodama.core.store.postgres;
 
 /**
- * How many drafts one transaction takes to the remote store. Rooms may be locked for a few seconds
- * only, and a store that has just come back is slow: what is too much for that time would be tried
- * again and again. So half as many are tried after a failure, and twice as many after a success.
- * Any thread; it does no harm when two speak at once.
+ * Adapts the number of drafts that one transaction writes to the external store. Rooms may stay
+ * locked for only a few seconds, and a store that has just recovered is slow, so an oversized batch
+ * would fail repeatedly. The size is halved after a failure and doubled after a success.
+ * Thread-safe; races are harmless.
  */
 final class RemotePace {
 
-  /** A store that does not take these is away: fewer would only make the rest wait afterwards. */
+  /**
+   * A store that cannot handle this many is down. Smaller batches would only delay the backlog
+   * afterwards.
+   */
   static final int LEAST = 32;
 
   private volatile int most = Integer.MAX_VALUE;

@@ -8,7 +8,7 @@ import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import java.util.List;
 
-/** Pages of history where there is a remote store. */
+/** Reads history pages if there is an external store. */
 final class RemotePages {
 
   private final RemoteRows rows;
@@ -24,7 +24,7 @@ final class RemotePages {
     return cut(asked.isLast() ? messages.reversed() : messages, asked, part.head());
   }
 
-  /** Without those that only their thread shows. */
+  /** Returns a page without the replies that appear only in their thread. */
   MessagePage shown(RoomId room, PageRange range, int limit, RoomHead known) {
     Asked asked = asked(room, range, limit);
     Sieve sieve =
@@ -35,7 +35,7 @@ final class RemotePages {
     return cut(found.messages(), asked, found.head());
   }
 
-  /** One more than wanted, which says whether there is more. */
+  /** Requests one extra message to detect a next page. */
   private static Asked asked(RoomId room, PageRange range, int limit) {
     return switch (range) {
       case PageRange.After(long after) -> Asked.first(room, after, Long.MAX_VALUE, limit + 1);
@@ -47,7 +47,9 @@ final class RemotePages {
   }
 
   /**
-   * @param found in the order in which they were asked for
+   * Builds the page.
+   *
+   * @param found the messages in the order of the request
    */
   private static MessagePage cut(List<Message> found, Asked asked, RoomHead head) {
     boolean hasMore = found.size() == asked.size();

@@ -15,14 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds a message by its id among the rooms of somebody. No index has the ids of those in the
- * remote store, but they are ordered by time: in each room they grow with {@code seq}, give or take
- * what the clocks of two servers are apart, and what a batch waited for the room.
+ * Finds a message by ID in a user's rooms. The external store has no index on IDs, but IDs are
+ * ordered by time: within a room they increase with {@code seq}, except for clock skew between
+ * servers and the time that a batch waited for the room lock.
  *
- * <p>So the place is narrowed down in many rooms at once, those in which people wrote last first,
- * in as many steps as the longest has digits in binary. Where that ends near the wanted moment, all
- * messages around it are looked through. A message that is in none of the rooms costs one message
- * of each for every step, and those of some moments.
+ * <p>The search is therefore a binary search in many rooms at once, most recently active rooms
+ * first. Where it ends close to the target's time, the surrounding messages are scanned. A message
+ * that is in none of the rooms costs one read per room and step, plus those short scans.
  */
 public final class RemotePlaces {
 
@@ -30,8 +29,8 @@ public final class RemotePlaces {
   private static final Sql ROOMS = Sql.of("remote", "rooms_with_messages");
 
   /**
-   * Between the ids of two messages of a room that stand in the wrong order, at most: a minute, as
-   * {@link io.kodama.platform.ids.IdGenerator} counts it. No transaction waits for so long.
+   * The maximum difference between the IDs of two out-of-order messages in a room: one minute in
+   * the units of {@link io.kodama.ids.IdGenerator}. No transaction waits that long.
    */
   private static final long DISORDER = 60_000L << 22;
 
@@ -46,7 +45,7 @@ public final class RemotePlaces {
     this.rows = rows;
   }
 
-  /** Where a message of the user's rooms stands. */
+  /** Returns the position of a message in one of the user's rooms. */
   public Optional<MessagePlace> find(UserId user, MessageId message) {
     Optional<MessagePlace> here =
         database.autocommit(
@@ -63,11 +62,11 @@ public final class RemotePlaces {
   }
 
   /**
-   * Where a message would be in a room.
+   * The state of the binary search in one room.
    *
-   * @param low the last place that was seen to be before it, or 0
-   * @param high the first one that was seen to be after it, or the one behind the end
-   * @param distance between its id and the nearest that was seen
+   * @param low the last position known to be before the target, or 0
+   * @param high the first position known to be after the target, or the position past the end
+   * @param distance the smallest difference between the target ID and an ID seen so far
    */
   private record Gap(RoomId room, long low, long high, long distance) {
 
@@ -122,7 +121,7 @@ public final class RemotePlaces {
           narrower.add(gap.narrowed(RemoteLosses.order(middle), wanted));
         } else if (!gap.isOpen()) {
           narrower.add(gap);
-        } // else the room is gone
+        } // otherwise the room has been deleted
       }
       gaps = narrower;
     }
@@ -137,7 +136,10 @@ public final class RemotePlaces {
     return findBefore(gap, wanted).or(() -> findAfter(gap, wanted));
   }
 
-  /** Before a message that is older by so much, none is as young as the wanted one. */
+  /**
+   * Scans backward. Stops at a message that is older than the target by more than the maximum skew,
+   * because no earlier message can match.
+   */
   private Optional<MessagePlace> findBefore(Gap gap, long wanted) {
     for (long upTo = gap.low(); upTo > 0; upTo -= MESSAGES_AT_ONCE) {
       List<Message> messages =

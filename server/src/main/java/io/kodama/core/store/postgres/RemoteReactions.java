@@ -20,14 +20,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who reacted to messages, wherever these are: reactions lie with their message. Both stores are
- * asked as {@link RemoteRows} asks them.
+ * Reads reactions from either store; they are stored with their message. Queries both stores in the
+ * same way as {@link RemoteRows}.
  */
 public final class RemoteReactions {
 
   private static final Sql HERE = Sql.of("remote", "reactions_here");
 
-  /** Those of some users, given or taken away after one {@code rev} and up to another. */
+  /**
+   * Selects the reactions of a range of users that were added or removed after one {@code rev}, up
+   * to and including another.
+   */
   record Which(long fromUser, long toUser, long afterRev, long toRev) {
 
     static final Which ALL = between(0, Long.MAX_VALUE);
@@ -51,7 +54,7 @@ public final class RemoteReactions {
     this.store = store;
   }
 
-  /** To messages of one room. */
+  /** Returns the matching per-user reactions to messages of one room. */
   List<OwnReaction> own(Collection<MessagePlace> places, Which which) {
     List<OwnReaction> own = new ArrayList<>();
     for (Map.Entry<MessagePlace, List<GivenReaction>> message : to(places, which).entrySet()) {
@@ -63,7 +66,7 @@ public final class RemoteReactions {
     return own;
   }
 
-  /** Those of one user that stand, for the messages that have any. */
+  /** Returns a user's current reactions, for the messages that have any. */
   public Map<MessagePlace, Set<String>> of(UserId user, Collection<MessagePlace> places) {
     Which which = new Which(user.value(), user.value(), 0, Long.MAX_VALUE);
     Map<MessagePlace, Set<String>> standing = new HashMap<>();
@@ -77,7 +80,7 @@ public final class RemoteReactions {
     return standing;
   }
 
-  /** For each of the places in which there is a message. */
+  /** Returns the matching reactions for each position that holds a message. */
   private Map<MessagePlace, List<GivenReaction>> to(Collection<MessagePlace> places, Which which) {
     Map<MessagePlace, List<GivenReaction>> found = new HashMap<>();
     Set<MessagePlace> open = new HashSet<>(places);
@@ -94,7 +97,7 @@ public final class RemoteReactions {
     return found;
   }
 
-  /** All reactions to a message that lies in the remote store; nothing if it does not. */
+  /** Returns all reactions to a message in the external store, or empty if it is not there. */
   Optional<List<GivenReaction>> there(MessagePlace place) {
     List<MessagePlace> one = List.of(place);
     return here(one, Which.NONE).isEmpty()
@@ -107,7 +110,7 @@ public final class RemoteReactions {
     return database.autocommit("read reactions", connection -> here(connection, places, which));
   }
 
-  /** For each of the places whose message is in the database. */
+  /** Returns the matching reactions for each position whose message is in the database. */
   static Map<MessagePlace, List<GivenReaction>> here(
       Connection connection, Collection<MessagePlace> places, Which which) throws SQLException {
     Map<MessagePlace, List<GivenReaction>> found = new HashMap<>();

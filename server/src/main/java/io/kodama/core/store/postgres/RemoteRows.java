@@ -22,22 +22,23 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Messages where there is a remote store: the one place that puts both together.
+ * Reads messages from the database and the external store. This is the only class that merges the
+ * two.
  *
- * <p>The database is asked first: where the room ends, and what it has of a part. Since no {@code
- * seq} is missing, the other places of the part lie in the store. A message may move between the
- * two questions; then it is in neither answer, and both are asked again. What is in both is read
- * from the database.
+ * <p>The database is queried first, for the room's head and its messages in a range. Because {@code
+ * seq} has no gaps, the other positions of the range are in the external store. A message that
+ * moves between the two queries is in neither result, so both are repeated. If a message is in both
+ * stores, the database takes precedence.
  */
 public final class RemoteRows {
 
   private static final Sql PARTS = Sql.of("remote", "parts_of_rooms");
   private static final int NUMBER = Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS + 3;
 
-  /** A message moves once in a long while. */
+  /** A few attempts are enough, because a message moves rarely. */
   static final int ATTEMPTS = 5;
 
-  /** So many messages of a room are cheaper to read as a run than one by one. */
+  /** From this many messages of a room on, a range read is cheaper than individual reads. */
   private static final int RUN = 200;
 
   private final PostgresDatabase database;
@@ -48,22 +49,22 @@ public final class RemoteRows {
     this.store = store;
   }
 
-  /** How the database is asked for what it has of some parts. */
+  /** Queries the database for its messages in some ranges. */
   private interface Question<E extends Exception> {
     List<Part> ask(List<Asked> asked) throws E;
   }
 
-  /** Whole parts, one for each that is asked for, in order. */
+  /** Returns one complete range per request, in order. */
   public List<Part> read(List<Asked> asked) {
     return whole(asked, here(asked), this::here);
   }
 
-  /** The same on the connection of a transaction. */
+  /** Reads complete ranges on a transaction's connection. */
   public List<Part> read(Connection connection, List<Asked> asked) throws SQLException {
     return whole(asked, here(connection, asked), lacking -> here(connection, lacking));
   }
 
-  /** One part, which a standby may tell as far as the caller knows of its room. */
+  /** Reads one range, from a standby if it has reached the position that the caller knows. */
   Part read(Asked asked, RoomHead known) {
     List<Asked> all = List.of(asked);
     List<Part> parts =
@@ -74,29 +75,32 @@ public final class RemoteRows {
     return whole(all, parts, this::here).getFirst();
   }
 
-  /** Those of the places in which there is a message, as it is now. */
+  /**
+   * Returns the current state of the messages at these positions. Omits positions without a
+   * message.
+   */
   public Map<MessagePlace, Message> at(Collection<MessagePlace> places) {
     return byPlace(read(places.stream().map(Asked::of).toList()));
   }
 
-  /** The same on the connection of a transaction. */
+  /** Reads the messages at these positions on a transaction's connection. */
   Collection<Message> at(Connection connection, Collection<MessagePlace> places)
       throws SQLException {
     return byPlace(read(connection, places.stream().map(Asked::of).toList())).values();
   }
 
   /**
-   * Those of the messages that lie in the store. What it finds in a place where the database has
-   * another message came to no commit.
+   * Finds the messages with these keys in the external store. Ignores an entry at a position where
+   * the database has another message, because it was never committed.
    *
-   * @param ends where the rooms of the keys end
+   * @param ends the last {@code seq} of each key's room
    */
   List<Message> find(Connection connection, Set<MessageKey> keys, Map<RoomId, Long> ends)
       throws SQLException {
     return find(keys, ends, asked -> here(connection, asked));
   }
 
-  /** The same outside a transaction. */
+  /** Finds the messages with these keys in the external store, outside a transaction. */
   List<Message> find(Set<MessageKey> keys, Map<RoomId, Long> ends) {
     return find(keys, ends, this::here);
   }
@@ -142,7 +146,7 @@ public final class RemoteRows {
     }
   }
 
-  /** Places of a part that are empty here and there. */
+  /** Returns the positions of a range that are empty in both stores. */
   List<MessagePlace> lost(Asked asked) {
     List<MessagePlace> missing = List.of();
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -154,7 +158,10 @@ public final class RemoteRows {
     return missing;
   }
 
-  /** The same where the room is locked, so that nothing moves. */
+  /**
+   * Returns the positions that are empty in both stores. The room must be locked, so that no
+   * message moves.
+   */
   List<MessagePlace> lost(Connection connection, Asked asked) throws SQLException {
     return fill(here(connection, List.of(asked))).getFirst().missing();
   }
@@ -166,7 +173,7 @@ public final class RemoteRows {
     return new StoreUnavailableException(message, new IllegalStateException(message));
   }
 
-  /** Adds what lies in the store. */
+  /** Fills the gaps of ranges from the external store. */
   private List<Part> fill(List<Part> parts) {
     List<MessagePlace> scattered = new ArrayList<>();
     Map<MessagePlace, Message> found = new HashMap<>();

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Removes from the remote store what must not lie there any more: texts that have come into the
- * database, where they may be edited or deleted, texts that never became messages, and deleted
- * rooms; and has messages go there whose stay in the database is over. A step at a time, for the
- * {@link Sweeper}; what a crash interrupts is done again.
+ * Deletes obsolete data from the external store: copies of messages that have moved into the
+ * database, where they may be edited or deleted; entries that were never committed; and deleted
+ * rooms. Also moves messages to the external store when their time in the database has expired. The
+ * {@link Sweeper} runs it one step at a time. Work that a crash interrupts is repeated.
  */
 final class RemoteSweep {
 
@@ -28,19 +28,19 @@ final class RemoteSweep {
   private static final Sql HOLD = Sql.of("remote", "hold_removed");
   private static final Sql FORGET_FOLLOWERS = Sql.of("remote", "forget_followers");
 
-  /** What else the database has of messages that lie there. */
+  /** Delete the database's remaining data about messages in the external store. */
   private static final List<Sql> FORGET_SOME =
       List.of(
           Sql.of("remote", "forget_details"),
           Sql.of("remote", "forget_mentions"),
           Sql.of("remote", "forget_imported"));
 
-  /** Few enough that each transaction is over long before its session would be ended. */
+  /** Small enough that each transaction finishes well before the idle-in-transaction timeout. */
   private static final int PLACES_AT_ONCE = 1_000;
 
   private static final int ROOMS_AT_ONCE = 100;
 
-  /** More than any batch has. */
+  /** Larger than any append batch. */
   private static final int LONGEST_APPEND = 10_000;
 
   private final PostgresDatabase database;
@@ -51,7 +51,7 @@ final class RemoteSweep {
     this.remote = remote;
   }
 
-  /** Whether there may be more to do. */
+  /** Runs one step. Returns whether more work may remain. */
   boolean step() {
     numberAnnouncements();
     boolean texts = database.transact("erase texts that are here now", this::erase);
@@ -60,7 +60,7 @@ final class RemoteSweep {
     return sweepRoom() || texts || rests || departures;
   }
 
-  /** Has erased what may lie there of messages that failed to move. */
+  /** Schedules the erasure of possible copies of messages that failed to move. */
   private void numberAnnouncements() {
     database.transact(
         "look after moves that did not happen",
@@ -81,7 +81,7 @@ final class RemoteSweep {
         });
   }
 
-  /** Erases what failed to become messages, before it can lie there for long. */
+  /** Promptly erases the entries of appends that did not commit. */
   private boolean settleRooms() {
     List<RoomId> rooms = remote.unsettled().stream().limit(ROOMS_AT_ONCE).toList();
     for (RoomId room : rooms) {
@@ -123,8 +123,9 @@ final class RemoteSweep {
   private record Erasure(MessagePlace place, long number) {}
 
   /**
-   * The greatest of their numbers does for all: who puts a message into such a place later takes it
-   * off this list first, and its own number afterwards ({@link RemoteDepartures}).
+   * Erases a batch using the greatest of its write numbers. That is safe because a later writer
+   * first removes the position from the queue and only then allocates its own number ({@link
+   * RemoteDepartures}).
    */
   boolean erase(Connection connection) throws SQLException {
     List<Erasure> erasures;
@@ -147,8 +148,8 @@ final class RemoteSweep {
   /**
    * A deleted room.
    *
-   * @param end where it stood last
-   * @param heldSeq up to where it was looked through for what a legal hold keeps
+   * @param end its last position
+   * @param heldSeq the position up to which it has been scanned for messages under a legal hold
    */
   private record Gone(RoomId room, RoomHead end, long heldSeq, boolean areHolds) {}
 
@@ -160,7 +161,7 @@ final class RemoteSweep {
     return next.isPresent();
   }
 
-  /** Instead of a place: nothing of the room is left in the database. */
+  /** A sentinel position: no data of the room remains in the database. */
   private static final long DONE = Long.MAX_VALUE;
 
   private Optional<Gone> removeSome(Connection connection) throws SQLException {
@@ -200,7 +201,7 @@ final class RemoteSweep {
     }
   }
 
-  /** Whether there may be more. */
+  /** Deletes a batch of the room's remaining rows. Returns whether more may remain. */
   private static boolean forgetTraces(Connection connection, RoomId room) throws SQLException {
     try (Query statement = FORGET_FOLLOWERS.on(connection)) {
       statement.set("room_id", room.value());
@@ -217,7 +218,7 @@ final class RemoteSweep {
     return isMore;
   }
 
-  /** Outside a transaction, as it may take a while. */
+  /** Deletes the room from the external store, outside a transaction because it may be slow. */
   private void forget(Gone gone) {
     if (gone.end().seq() > 0) {
       long number = database.transact("number the end of a room", RemoteNumbers::next);

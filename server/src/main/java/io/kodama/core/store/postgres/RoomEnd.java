@@ -4,16 +4,16 @@ import io.kodama.model.Message;
 import io.kodama.model.Placement;
 
 /**
- * What a room's newest messages come to. It is kept with the messages that are not plainly in the
- * room, so that nobody has to count, and plain ones cost nothing.
+ * Running totals as of a room's newest message. They are stored only with messages that are not
+ * ordinary timeline messages, so that reads need no counting and ordinary messages cost nothing.
  *
- * @param skipped how many messages were never to be unread: quiet ones, and those that only their
- *     thread shows
- * @param shownSeq the newest message that the room shows
+ * @param skipped the number of messages that never count as unread: silent messages and replies
+ *     that appear only in their thread
+ * @param shownSeq the newest message in the room's main timeline
  */
 record RoomEnd(long skipped, long shownSeq) {
 
-  /** The same once a message has come after it. */
+  /** Returns the totals after one more message. */
   RoomEnd after(Message message) {
     Placement placement = message.placement();
     return new RoomEnd(

@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of a question about a room's messages. It says where the room stood too; there is one even
- * when there is no message.
+ * A result row of a query for a room's messages. It includes the room's head, and there is one row
+ * even if no message matches.
  */
 record RoomRow(@Nullable Pointer<Message> pointer, RoomHead head) {
 
@@ -21,7 +21,7 @@ record RoomRow(@Nullable Pointer<Message> pointer, RoomHead head) {
     return new RoomRow(pointer, new RoomHead(row.getLong(head + 2), row.getLong(head + 1)));
   }
 
-  /** Those that the database has. */
+  /** Returns the messages that are in the database. */
   static List<Message> messages(List<RoomRow> rows) {
     return pointers(rows).stream().map(Pointer::message).filter(Objects::nonNull).toList();
   }
@@ -30,12 +30,12 @@ record RoomRow(@Nullable Pointer<Message> pointer, RoomHead head) {
     return rows.stream().map(RoomRow::pointer).filter(Objects::nonNull).toList();
   }
 
-  /** 0 for a room that is gone. */
+  /** Returns the room's latest revision, or 0 if the room does not exist. */
   static long lastRev(List<RoomRow> rows) {
     return rows.isEmpty() ? 0 : rows.getFirst().head().rev();
   }
 
-  /** Whether the room stood there or further on. */
+  /** Returns whether the room had reached at least this position. */
   static boolean isAt(List<RoomRow> rows, RoomHead known) {
     return !rows.isEmpty()
         && rows.getFirst().head().seq() >= known.seq()

@@ -23,10 +23,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Between rows and values: the one reading of each kind of row. */
+/** Row mappers and column conversions that the stores share. */
 public final class Rows {
 
-  /** Those of a message's text, and those of what else it is. */
+  /** The number of a message's basic columns, and of its detail columns. */
   public static final int MESSAGE_COLUMNS = 8;
 
   public static final int DETAIL_COLUMNS = 13;
@@ -38,7 +38,7 @@ public final class Rows {
   }
 
   /**
-   * A message whose eight columns begin after so many others; the room's id is always the first
+   * Reads a message whose eight columns start after an offset. The room ID is always the first
    * column.
    */
   static Message message(ResultSet row, int offset) throws SQLException {
@@ -53,7 +53,9 @@ public final class Rows {
         SqlValues.instant(row, offset + 8));
   }
 
-  /** A message in its present state: its eight columns, then those of what else it is. */
+  /**
+   * Reads a message in its current state: its eight basic columns, followed by its detail columns.
+   */
   public static Message changedMessage(ResultSet row) throws SQLException {
     return changedMessage(row, 0);
   }
@@ -65,7 +67,7 @@ public final class Rows {
     return row.wasNull() ? message : MessageDetails.read(message, row, details + 1);
   }
 
-  /** The same in a list, with its place there as the second column. */
+  /** Reads a list entry, whose sort key is the second column. */
   public static Listed listed(ResultSet row) throws SQLException {
     return new Listed(changedMessage(row, 1), row.getLong(2));
   }
@@ -102,7 +104,7 @@ public final class Rows {
     return Role.valueOf(word.toUpperCase(Locale.ROOT));
   }
 
-  /** Days of the week as digits, 1 for Monday; null for none. */
+  /** Encodes days of the week as digits, with 1 for Monday. Returns null for an empty set. */
   public static @Nullable String digits(Set<DayOfWeek> days) {
     return days.isEmpty()
         ? null
@@ -119,7 +121,9 @@ public final class Rows {
   }
 
   /**
-   * @param words null for a key that was made before there were rights
+   * Parses stored permissions.
+   *
+   * @param words null for a key that predates permissions, which has all of them
    */
   public static Set<Right> rights(@Nullable Array words) throws SQLException {
     if (words == null) {

@@ -12,9 +12,9 @@ import java.time.InstantSource;
 import java.util.List;
 
 /**
- * Goes through all names, some at a time, and mends the search keys that are not what they should
- * be: those of an earlier version, and of a server of that version that runs beside this one. Then
- * again after an hour. One thread.
+ * Scans all user and room names in batches and repairs outdated search keys, which come from an
+ * earlier release or from such a server running alongside this one. Repeats after an hour. Not
+ * thread-safe.
  */
 public final class SearchKeys {
 
@@ -34,7 +34,7 @@ public final class SearchKeys {
     this.clock = clock;
   }
 
-  /** A name as it stands, and the key that it should have. */
+  /** A name and its correct key. */
   private record Name(long id, String text, String key, boolean mended) {
 
     static Name read(ResultSet row) throws SQLException {
@@ -47,7 +47,7 @@ public final class SearchKeys {
     }
   }
 
-  /** Whether there may be more to do at once. */
+  /** Processes one batch. Returns whether more work may be due immediately. */
   public boolean step(Connection connection) throws SQLException {
     if (clock.instant().isBefore(next)) {
       return false;

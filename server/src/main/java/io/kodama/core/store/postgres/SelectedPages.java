@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Pages of some of a room's messages: their {@code seq} has gaps. */
+/** Reads pages of a subset of a room's messages, so their {@code seq} has gaps. */
 final class SelectedPages {
 
   private static final Sql THREAD_AFTER = Sql.of("details", "thread_after");
@@ -27,7 +27,9 @@ final class SelectedPages {
   }
 
   /**
-   * @param newest whether the newest ones are wanted, and not the oldest
+   * The bounds of a page.
+   *
+   * @param newest true for the newest messages, false for the oldest
    */
   private record Bounds(long after, long before, boolean newest) {
 
@@ -41,7 +43,10 @@ final class SelectedPages {
     }
   }
 
-  /** A standby has them all once it has all that the caller knows of the room. */
+  /**
+   * Reads a page. A standby can serve it once it has reached the room position that the caller
+   * knows.
+   */
   MessagePage page(RoomId room, Selection selection, PageRange range, int limit, RoomHead known) {
     Remote remote = database.remote();
     if (remote != null && selection instanceof Selection.InRoom) {

@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * The first or last messages of parts of rooms that are as somebody wants them. They are looked for
- * window by window, since only the messages themselves say what they are.
+ * Finds the first or last messages of room ranges that match a predicate. It scans window by
+ * window, because only the messages themselves show whether they match.
  */
 public final class Sieve {
 
@@ -21,7 +21,9 @@ public final class Sieve {
   private final Predicate<Message> wanted;
 
   /**
-   * @param rows reads whole parts, in order
+   * Creates a scanner.
+   *
+   * @param rows reads complete ranges, in order
    */
   public Sieve(Function<List<Asked>, List<Part>> rows, Predicate<Message> wanted) {
     this.rows = rows;
@@ -29,12 +31,14 @@ public final class Sieve {
   }
 
   /**
-   * @param messages in the order in which they were looked for: the last ones come last first
-   * @param head where the room stood at first
+   * The matches of one request.
+   *
+   * @param messages in scan order, so newest first for a request for the last messages
+   * @param head the room's head at the first read
    */
   public record Found(List<Message> messages, RoomHead head) {}
 
-  /** As many of each part as its size says, or all there are. */
+  /** Returns the matches of each request, up to its size. */
   public List<Found> sift(List<Asked> asked) {
     List<Found> found = new ArrayList<>();
     List<Asked> next = new ArrayList<>(asked);

@@ -14,11 +14,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Removes what nobody can reach any more, a little at a time, so that no lock is held for long: the
- * messages of deleted rooms, texts that another store still has ({@link RemoteSweep}), what was
- * under a legal hold, and sign-ins whose tokens have all expired; in time also codes that were good
- * once, statuses that are over, and the audit log's refused sign-ins, of which anybody can make
- * many. Every server runs one; they share the work by locks. A virtual thread of its own.
+ * Deletes unreachable data in small batches, so that no lock is held for long: the messages of
+ * deleted rooms, obsolete copies in the external store ({@link RemoteSweep}), data of released
+ * legal holds, and sessions whose tokens have all expired. Eventually it also deletes single-use
+ * codes, expired statuses and the audit log's rejected sign-ins, which any client can generate in
+ * bulk. Every server runs one on a dedicated virtual thread, and they share the work through locks.
  */
 final class Sweeper implements AutoCloseable {
 
@@ -36,15 +36,15 @@ final class Sweeper implements AutoCloseable {
 
   private static final Sql DELETE_TICKETS = Sql.of("sign_ins", "delete_spent_tickets");
 
-  /** Few enough that each transaction is over within some tens of milliseconds. */
+  /** Small enough that each transaction takes only tens of milliseconds. */
   private static final int MESSAGES_AT_ONCE = 2_000;
 
   private static final int FAMILIES_AT_ONCE = 1_000;
 
-  /** Between two steps while there is work: leaves the disk to those who write messages. */
+  /** The pause between steps while there is work. It leaves disk capacity for message writes. */
   private static final Duration BREATH = Duration.ofMillis(20);
 
-  /** How long codes and refusals are kept. */
+  /** How long codes and rejected sign-ins are retained. */
   private static final Duration KEPT = Duration.ofDays(90);
 
   private static final Duration PERIOD = Duration.ofSeconds(10);
@@ -100,7 +100,7 @@ final class Sweeper implements AutoCloseable {
     }
   }
 
-  /** Whether there may be more to do. */
+  /** Deletes a batch of a deleted room's data. Returns whether more work may remain. */
   static boolean sweepRoom(Connection connection) throws SQLException {
     Optional<Long> room;
     try (Query statement = NEXT_ROOM.on(connection)) {
@@ -115,7 +115,7 @@ final class Sweeper implements AutoCloseable {
     return true;
   }
 
-  /** Deletes some messages of a deleted room; whether there may be more. */
+  /** Deletes a batch of a deleted room's messages. Returns whether more may remain. */
   static boolean deleteSome(Connection connection, long room) throws SQLException {
     try (Query statement = DELETE_MESSAGES.on(connection)) {
       statement.set("room_id", room);
@@ -150,7 +150,7 @@ final class Sweeper implements AutoCloseable {
     }
   }
 
-  /** Ends after the step under way. */
+  /** Stops after the current step. */
   @Override
   public void close() {
     stopped.countDown();

@@ -18,8 +18,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who follows which threads, and how far they have read them. Who answers in a thread follows it,
- * and so does who began it, from its first answer on. Given an answer, each call means its thread.
+ * Thread followers and their read positions. A user who replies follows the thread, and so does the
+ * author of the root message from the first reply on. Methods that are given a reply act on its
+ * thread.
  */
 public final class ThreadStore {
 
@@ -34,9 +35,9 @@ public final class ThreadStore {
   }
 
   /**
-   * Where a page ended.
+   * The position at which a page ended.
    *
-   * @param at when the thread was answered last, in milliseconds
+   * @param at the time of the thread's last reply, in milliseconds
    */
   private record Cursor(long at, long room, long seq) {
 
@@ -60,9 +61,9 @@ public final class ThreadStore {
   }
 
   /**
-   * The threads that a user follows and may see, answered last first.
+   * Lists the threads that a user follows and may see, most recent reply first.
    *
-   * @throws UnknownCursorException when the cursor is none that an earlier page gave out
+   * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
   public Slice<Followed> followed(UserId user, @Nullable String cursor, int limit) {
     Cursor before = cursor == null ? Cursor.START : Cursor.parse(cursor);
@@ -82,7 +83,10 @@ public final class ThreadStore {
     Slice<Followed> page = Pointer.slice(database, rows, limit);
     return new Slice<>(
         page.items().stream()
-            .filter(thread -> thread.message().revision().replies() != null) // none left since
+            .filter(
+                thread ->
+                    thread.message().revision().replies()
+                        != null) // all replies were deleted in the meantime
             .toList(),
         page.nextCursor());
   }
@@ -96,7 +100,7 @@ public final class ThreadStore {
     return new Pointer.Entry<>(pointer, cursor.toString());
   }
 
-  /** What a page goes on from when the one before ended here. */
+  /** Returns the cursor for the page after this entry. */
   public String cursorAfter(Followed last) {
     Message message = last.message();
     Replies replies = Objects.requireNonNull(message.revision().replies());
@@ -105,7 +109,9 @@ public final class ThreadStore {
   }
 
   /**
-   * @return false when the room has no such message
+   * Follows or unfollows a thread.
+   *
+   * @return false if the room has no such message
    */
   public boolean follow(RoomId room, long seq, UserId user, boolean follows) {
     return onceThere(
@@ -124,9 +130,9 @@ public final class ThreadStore {
   }
 
   /**
-   * Moves a user's marker forward, never back.
+   * Advances a user's read marker in a thread, never backward.
    *
-   * @return false when the room has no such message
+   * @return false if the room has no such message
    */
   public boolean read(RoomId room, long seq, UserId user, long readSeq) {
     return onceThere(
@@ -144,7 +150,10 @@ public final class ThreadStore {
         });
   }
 
-  /** Runs a statement again for which a message was not there, when it comes from elsewhere. */
+  /**
+   * Runs a statement. If it finds no message, brings the message in from the external store and
+   * runs it again.
+   */
   private boolean onceThere(RoomId room, long seq, String what, Work<Boolean> statement) {
     boolean isDone = database.autocommit(what, statement);
     Remote remote = isDone ? null : database.remoteInTransaction();
@@ -160,8 +169,10 @@ public final class ThreadStore {
   }
 
   /**
-   * @param message that begins the thread
-   * @param unread how many answers the user has not read
+   * A followed thread.
+   *
+   * @param message the root message
+   * @param unread the number of unread replies
    */
   public record Followed(Message message, long unread, long readSeq) {}
 }

@@ -1,21 +1,20 @@
 /**
- * Adapter: the store on PostgreSQL 15 and later, by JDBC. One statement is one file under {@code
- * resources/sql}; each public call is one transaction. {@link
- * io.kodama.store.postgres.EmbeddedPostgres} brings a database of its own for the embedded
- * composition. Calls block and belong on virtual threads.
+ * The JDBC implementation of the stores, for PostgreSQL 15 and later. The statements are in files
+ * under {@code resources/sql}, and each public call is one transaction. {@link
+ * io.kodama.store.postgres.EmbeddedPostgres} runs a bundled database for the embedded composition.
+ * Calls block and must run on virtual threads.
  *
- * <p>How the schema ({@code resources/db/migration}) may change. Servers of two neighbouring
- * versions run side by side during an upgrade, so a migration must leave the schema usable by the
- * version before it. First <em>expand</em>: add tables, columns that are nullable or have a
- * default, indexes (on large tables {@code CONCURRENTLY}, in a migration of their own). Use them in
- * ways the older version can live with. <em>Contract</em>, that is drop, rename or forbid nulls,
- * only in the release after the last one that used the old form. A migration that stood in a
- * release is never edited. A server that runs goes on while a newer one migrates; one that starts
- * refuses a schema newer than it knows.
+ * <p>Schema changes ({@code resources/db/migration}): two consecutive releases run side by side
+ * during an upgrade, so a migration must keep the schema usable by the previous release. First
+ * <em>expand</em>: add tables, columns that are nullable or have a default, and indexes (on large
+ * tables {@code CONCURRENTLY}, in a separate migration), and use them in ways that the previous
+ * release tolerates. <em>Contract</em> (drop, rename or forbid nulls) only in the release after the
+ * last one that used the old form. Never edit a released migration. A running server continues
+ * while a newer one migrates, but a starting server rejects a schema that is newer than it knows.
  *
- * <p>Deleting a room takes the room, its members and cursors away at once; its messages, out of
- * everybody's reach from then on, are removed a few thousand at a time in the background, so that
- * no call takes longer than {@code db.timeout} and no lock is held for long.
+ * <p>Deleting a room removes the room, its members and its cursors immediately. Its messages are
+ * then unreachable and are deleted in the background, a few thousand at a time, so that no call
+ * exceeds {@code db.timeout} and no lock is held for long.
  */
 @NullMarked
 package io.kodama.core.store.postgres;

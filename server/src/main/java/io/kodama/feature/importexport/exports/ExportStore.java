@@ -11,7 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What leaves for other places. Any thread; blocks. */
+/** Reads the rooms and users for exports to other systems. Thread-safe; calls block. */
 public final class ExportStore {
 
   private static final Sql ROOMS = Sql.of("exports", "rooms_to_export");
@@ -26,6 +26,8 @@ public final class ExportStore {
   }
 
   /**
+   * Returns the rooms of a member.
+   *
    * @param member null for all rooms
    */
   public List<RoomId> rooms(@Nullable UserId member) {
@@ -39,7 +41,7 @@ public final class ExportStore {
         });
   }
 
-  /** Those with a name, whatever its case, or an id. */
+  /** Returns the rooms with this name, ignoring case, or with this ID. */
   public List<RoomId> called(String name) {
     return database.autocommit(
         "find a room to export",

@@ -36,18 +36,20 @@ import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Writes rooms for other places, while people use them. One thread; a few pages are in memory. */
+/**
+ * Exports rooms while they are in use. Not thread-safe; only a few pages are in memory at a time.
+ */
 public final class Exporter {
 
   private static final int AT_ONCE = 200;
 
-  /** After so many messages it says how far it is. */
+  /** Progress is reported after this many messages. */
   private static final int WORD = 5_000;
 
   /**
-   * What it reads.
+   * The data sources.
    *
-   * @param settings the team settings that are chosen in the configuration or by administrators
+   * @param settings the team settings from the configuration or from administrators
    */
   public record Ports(
       ExportStore exports,
@@ -61,13 +63,13 @@ public final class Exporter {
       TeamChoices settings,
       @Nullable FileVault vault) {}
 
-  /** What an export is for. */
+  /** The export format. */
   public enum Kind {
-    /** For another Kodama: nothing of what was said is missing. */
+    /** For another Kodama server, with all message content. */
     KODAMA,
-    /** For Mattermost, and whatever reads its bulk format. */
+    /** For Mattermost and other tools that read its bulk import format. */
     MATTERMOST,
-    /** For people, in a browser and without a server. */
+    /** For reading in a browser without a server. */
     HTML
   }
 
@@ -77,11 +79,11 @@ public final class Exporter {
     MEMBER,
     /** An administrator: also the private fields of the users in these rooms. */
     ROOMS,
-    /** An administrator who moves the whole server: also all other users, and the settings. */
+    /** An administrator who migrates the whole server: also all other users, and the settings. */
     SERVER
   }
 
-  /** How far it is. */
+  /** The progress of an export. */
   public record Progress(int rooms, int all, long messages) {
 
     @Override
@@ -91,7 +93,7 @@ public final class Exporter {
   }
 
   /**
-   * How much was written.
+   * The totals of a finished export.
    *
    * @param omitted lines that count and name what the export cannot contain
    */
@@ -106,7 +108,9 @@ public final class Exporter {
     this.progress = progress;
   }
 
-  /** Writes a zip and closes the stream. After a failure the stream holds no valid zip. */
+  /**
+   * Writes a ZIP archive and closes the stream. After a failure the stream holds no valid archive.
+   */
   public Sum write(OutputStream out, Kind kind, Scope scope, List<RoomId> rooms)
       throws IOException {
     String team = TeamConfig.DEFAULT.with(ports.settings()).name();
@@ -153,7 +157,7 @@ public final class Exporter {
         format.message(told(message, format.isNested()));
       } else if (message.isDeleted()) {
         for (Format.Told answer : answers(message)) {
-          format.message(answer); // what began their thread is gone
+          format.message(answer); // the root of their thread was deleted
         }
       }
     }
@@ -208,7 +212,7 @@ public final class Exporter {
     return reactions;
   }
 
-  /** Messages in their order, a page at a time. */
+  /** Returns messages in order, read one page at a time. */
   private Iterable<Message> each(RoomId room, @Nullable Selection selection) {
     return () -> new Pages(room, selection);
   }

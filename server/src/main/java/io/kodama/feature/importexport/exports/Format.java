@@ -9,35 +9,35 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** How an export is written. One thread. */
+/** Writes one export format. Not thread-safe. */
 interface Format extends AutoCloseable {
 
   /**
-   * Whether answers come with the message that begins their thread, and deleted ones not at all.
+   * Returns whether replies are nested in their thread's root message and deleted messages are
+   * omitted.
    */
   boolean isNested();
 
-  /** Begins a room; its messages follow in their order. */
+  /** Starts a room. Its messages follow in order. */
   void room(Room room, List<Member> members) throws IOException;
 
   void message(Told message) throws IOException;
 
-  /** One of the team's own emoji, after the rooms. */
+  /** Writes a custom emoji. Called after all rooms. */
   default void emoji(Emoji emoji) throws IOException {}
 
-  /** After the last. */
+  /** Completes the export. Called last. */
   void finish() throws IOException;
 
-  /** Lets go of what waited to be written, finished or not. */
+  /** Releases buffered data, whether or not the export finished. */
   @Override
   default void close() throws IOException {}
 
   /**
-   * A message with what belongs to it.
+   * A message with its related data.
    *
-   * @param reactions who gave each
-   * @param answers in its thread, where they are nested; read from the store while they are
-   *     iterated
+   * @param reactions the users of each reaction
+   * @param answers the thread's replies in a nested format; read lazily from the store
    */
   record Told(Message message, Map<String, List<UserId>> reactions, Iterable<Told> answers) {}
 }

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pages to read in a browser: one that lists the rooms, and for each room as many as it takes. They
- * load nothing from anywhere, and what people wrote stays text.
+ * Writes static HTML: an index of rooms, and as many pages per room as needed. The pages load no
+ * external resources, and user text is escaped.
  */
 final class HtmlFormat implements Format {
 
@@ -171,7 +171,7 @@ final class HtmlFormat implements Format {
     return "%s-%d.html".formatted(room == null ? "" : room.roomId(), page);
   }
 
-  /** Ends a page; the last one of a room has none behind it. */
+  /** Writes the current page. The last page of a room has no link to a next one. */
   private void turn(boolean goesOn) throws IOException {
     String shown = escaped(name);
     String before = number == 0 ? "" : "<a href=\"%s\">←</a>".formatted(fileOf(number - 1));

@@ -19,7 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A line for each room, message and person, with all that they are. */
+/** Writes the Kodama format: one JSON line per room, message and user, with all of their fields. */
 final class KodamaFormat implements Format {
 
   private final Parcel parcel;

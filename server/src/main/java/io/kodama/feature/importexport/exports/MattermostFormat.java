@@ -28,8 +28,8 @@ import java.util.Set;
 import java.util.stream.StreamSupport;
 
 /**
- * Mattermost's bulk format: what is referred to comes before. A name that cannot be one there
- * stands beside one that can.
+ * Writes Mattermost's bulk import format, in which every entity precedes its references. A name
+ * that Mattermost does not accept is kept as a display name next to a valid one.
  */
 final class MattermostFormat implements Format {
 
@@ -50,7 +50,7 @@ final class MattermostFormat implements Format {
   private final Map<UserId, Map<String, Role>> channelsOf = new HashMap<>();
   private final Set<String> emails = new HashSet<>();
 
-  /** Posts wait here until all their authors are known. */
+  /** Posts are buffered here until all their authors are known. */
   private final FileChannel scratch = ScratchFile.open();
 
   private final Lines posts = new Lines(Channels.newOutputStream(scratch));

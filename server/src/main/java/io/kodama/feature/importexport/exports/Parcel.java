@@ -21,8 +21,8 @@ import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The zip file of an export. Attachments and images are written last, because Mattermost takes the
- * first {@code .jsonl} entry for the manifest. Not thread-safe.
+ * The ZIP archive of an export. Attachments and images are written last, because Mattermost treats
+ * the first {@code .jsonl} entry as the manifest. Not thread-safe.
  */
 final class Parcel implements AutoCloseable {
 
@@ -110,7 +110,7 @@ final class Parcel implements AutoCloseable {
         : Optional.of(source.get().read(0, source.get().size()));
   }
 
-  /** Writes the scheduled entries and the directory of the zip, then closes the stream. */
+  /** Writes the scheduled entries and the archive's central directory, then closes the stream. */
   void finish() throws IOException {
     for (Map.Entry<String, Content> entry : pending.entrySet()) {
       try (InputStream bytes = entry.getValue().open().orElse(null)) {
@@ -127,7 +127,10 @@ final class Parcel implements AutoCloseable {
     zip.close();
   }
 
-  /** Without {@link #finish} the zip has no directory, so a failed export never looks complete. */
+  /**
+   * Without {@link #finish} the archive has no central directory, so a failed export never looks
+   * complete.
+   */
   @Override
   public void close() {
     zip.release();

@@ -30,7 +30,7 @@ final class People {
     }
   }
 
-  /** A member's export omits email addresses, and who is an administrator or deactivated. */
+  /** A member's export omits email addresses, administrator roles and deactivation status. */
   private Account visible(Account account) {
     return scope != Scope.MEMBER
         ? account

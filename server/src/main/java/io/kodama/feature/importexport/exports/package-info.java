@@ -1,4 +1,4 @@
-/** Around the server: writes what people said for other places. */
+/** Exports rooms and messages for use in other systems. */
 @NullMarked
 package io.kodama.feature.importexport.exports;
 

@@ -23,16 +23,16 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /**
- * The files of a zip by their names, whoever packed it: Windows in Japan writes CP932 and
- * backslashes and says neither, a Mac takes letters apart and adds files of its own, and many pack
- * the folder around. One thread.
+ * The files of a zip archive by normalized name, regardless of the tool that created it. Japanese
+ * Windows writes CP932 and backslashes without declaring either, macOS decomposes characters and
+ * adds metadata files, and many archives include an enclosing folder. Not thread-safe.
  */
 public final class Archive implements AutoCloseable {
 
   private static final Charset CP932 = Charset.forName("windows-31j");
   private static final Set<String> LITTER = Set.of(".DS_Store", "Thumbs.db", "desktop.ini");
 
-  /** Directories in which exports keep attachments, each in a directory of its own. */
+  /** Directories in which exports keep attachments, one subdirectory per attachment. */
   private static final Pattern ATTACHED = Pattern.compile("(?:^|/)(?:data|__uploads)/[^/]++/");
 
   private final ZipFile zip;
@@ -46,7 +46,7 @@ public final class Archive implements AutoCloseable {
   }
 
   /**
-   * @param isFirst whether a file of this name lies where everything else begins
+   * @param isFirst matches the name of a file that marks the root directory of the export
    */
   public static Archive open(Path file, Predicate<String> isFirst) throws IOException {
     ZipFile zip = BoundedZip.open(file, new MemoryBudget("zip entries"));
@@ -106,7 +106,7 @@ public final class Archive implements AutoCloseable {
     return below;
   }
 
-  /** The one form of a name, for those that come from elsewhere. */
+  /** Normalizes a file name from another source for lookup in the archive. */
   public static String normal(String name) {
     return Normalization.of(name, Normalizer.Form.NFC);
   }

@@ -11,10 +11,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The lines and the files that they name: in a zip, or beside each other in a folder. */
+/** A line-based export manifest and the files it references, in a zip archive or a directory. */
 public interface Bundle extends AutoCloseable {
 
-  /** Of the lines. */
+  /** Returns the file name of the manifest. */
   String name();
 
   InputStream lines() throws IOException;
@@ -29,7 +29,9 @@ public interface Bundle extends AutoCloseable {
         new InputStreamReader(lines(), charset()), name(), Report.Kind.MESSAGES, sink, handler);
   }
 
-  /** Where a file is that a line names; empty when it did not come along. */
+  /**
+   * Locates a file that the manifest references. Returns empty if the export does not include it.
+   */
   Optional<String> find(String path);
 
   InputStream open(String found) throws IOException;
@@ -37,7 +39,7 @@ public interface Bundle extends AutoCloseable {
   @Override
   void close() throws IOException;
 
-  /** Names of a file: some lines leave out the folder. */
+  /** Returns the candidate paths of a file. Some manifests omit the data directory. */
   private static Stream<String> names(String path) {
     return Stream.of(path, "data/" + path);
   }
@@ -100,7 +102,7 @@ public interface Bundle extends AutoCloseable {
         return charset;
       }
 
-      // Nothing outside the folder is anybody's file, whatever a line says.
+      // Never resolves to a file outside the directory, whatever the manifest says.
       @Override
       public Optional<String> find(String path) {
         return names(path).filter(this::isInside).findFirst();

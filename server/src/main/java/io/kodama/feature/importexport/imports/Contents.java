@@ -118,8 +118,8 @@ final class Contents implements Source.Sink {
   }
 
   /**
-   * Ends the reading. Adds the authors and rooms that only messages refer to; such a room is
-   * private to its authors.
+   * Completes the collection. Adds the authors and rooms that only messages refer to; such a room
+   * is private to its authors.
    */
   void finish() throws NothingToImportException {
     boolean isEmpty =

@@ -13,34 +13,34 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the files of messages: from the export, or from where they still are, which is one server
- * that somebody named. Nothing else is asked, whatever an export says, but where that server sends
- * us, and nobody else sees the token. One thread.
+ * Opens message attachments, either from the export or by downloading them from one configured
+ * host. Whatever URLs the export contains, only that host and its redirect targets are contacted,
+ * and the token is sent only to that host. Not thread-safe.
  */
 public final class Fetcher {
 
-  /** Brings only what is in the export. */
+  /** Reads only files that are included in the export. */
   public static final Fetcher NONE = new Fetcher(null, "");
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final int MOST_TURNS = 5;
   private static final Set<String> HERE = Set.of("localhost", "127.0.0.1", "[::1]");
 
-  /** Where a server keeps pictures that everybody may see. */
+  /** Maps a host to the domain that serves its public images. */
   private static final Map<String, String> BESIDE = Map.of("slack.com", "slack-edge.com");
 
   private final @Nullable String host;
   private final String token;
 
   /**
-   * @param host the server, whose subdomains count too; null for none
+   * @param host the host to download from, including its subdomains; null for none
    */
   public Fetcher(@Nullable String host, String token) {
     this.host = host == null ? null : host.toLowerCase(Locale.ROOT);
     this.token = token;
   }
 
-  /** Whether a file can be had. */
+  /** Returns true if the file is in the export or may be downloaded. */
   boolean isWithin(SourceFile file) {
     return file.path() != null || (file.url() != null && mayAsk(file.url()));
   }
@@ -54,7 +54,7 @@ public final class Fetcher {
     }
   }
 
-  /** Whether it is the server that sees the token. */
+  /** Returns true if the token may be sent to this URL. */
   private boolean isKnown(URI address) {
     return isOf(host, address);
   }
@@ -104,7 +104,7 @@ public final class Fetcher {
     }
   }
 
-  /** Whoever is not let in sees a page to sign in. */
+  /** An unauthorized request receives an HTML sign-in page. */
   private static boolean isPage(HttpURLConnection call) {
     return String.valueOf(call.getContentType()).startsWith("text/html");
   }

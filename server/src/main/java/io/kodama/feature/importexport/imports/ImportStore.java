@@ -33,7 +33,10 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What is brought from other chats, and what was brought before. Any thread; blocks. */
+/**
+ * Writes data that is imported from other chat systems, and tracks what earlier imports stored.
+ * Thread-safe; calls block.
+ */
 public final class ImportStore {
 
   private static final Sql FIND = Sql.of("imports", "find_imported");
@@ -76,7 +79,7 @@ public final class ImportStore {
     return kind.name().toLowerCase(Locale.ROOT);
   }
 
-  /** Our ids of those that came before, by the ids that they had. */
+  /** Returns the Kodama IDs of previously imported entities, by source ID. */
   public Map<String, Long> known(Kind kind, Collection<String> externalIds) {
     return database.autocommit(
         "find what was imported",
@@ -103,7 +106,7 @@ public final class ImportStore {
         });
   }
 
-  /** The {@code seq} of those messages that came before. */
+  /** Returns the {@code seq} of each previously imported message. */
   public Map<UUID, Long> knownMessages(RoomId room, Collection<UUID> clientIds) {
     return database.autocommit(
         "find messages that were imported",
@@ -130,7 +133,7 @@ public final class ImportStore {
         });
   }
 
-  /** Those files that came before and stand in a message. */
+  /** Returns the previously imported files that are attached to a message. */
   public Set<UUID> knownFiles(Collection<UUID> sourceIds) {
     return database.autocommit(
         "find files that were imported",
@@ -143,7 +146,9 @@ public final class ImportStore {
   }
 
   /**
-   * @param sourceId by which another import knows the file
+   * Records an imported file.
+   *
+   * @param sourceId the ID by which a later import recognizes the file
    */
   public void rememberFile(UUID sourceId, FileId file) {
     database.write(
@@ -155,7 +160,7 @@ public final class ImportStore {
         });
   }
 
-  /** How many files messages have, by their {@code seq}; without those that were deleted. */
+  /** Returns the number of files of each message by {@code seq}, excluding deleted messages. */
   public Map<Long, Integer> countFiles(RoomId room, Collection<Long> seqs) {
     Map<Long, Integer> counted = countFilesHere(room, seqs);
     Remote remote = database.remote();
@@ -186,7 +191,9 @@ public final class ImportStore {
         });
   }
 
-  /** Something happens with messages that may lie elsewhere. */
+  /**
+   * Brings messages that may be in the external store into the database before they are modified.
+   */
   private void keep(Connection connection, RoomId room, Collection<Long> seqs) throws SQLException {
     Remote remote = database.remoteInTransaction();
     if (remote != null) {
@@ -195,11 +202,10 @@ public final class ImportStore {
   }
 
   /**
-   * Gives a message that came before more of its files. For people it is a change of it, but no
-   * edit.
+   * Attaches more files to a previously imported message. Clients see a change, but not an edit.
    *
-   * @param standIn the text of a message that had neither text nor files; it goes
-   * @return whether the message is there still
+   * @param standIn the placeholder text of a message that had neither text nor files; it is removed
+   * @return whether the message still exists
    */
   public boolean addFiles(RoomId room, long seq, List<FileId> files, String standIn) {
     return database.transact(
@@ -210,12 +216,12 @@ public final class ImportStore {
         });
   }
 
-  /** Who has these addresses, in small letters. */
+  /** Returns the users with these email addresses, which are in lowercase. */
   public Map<String, UserId> byEmail(Collection<String> emails) {
     return people(BY_EMAIL, "emails", emails);
   }
 
-  /** Who has these user names, compared as they are when somebody signs in. */
+  /** Returns the users with these usernames, compared in the same way as at sign-in. */
   public Map<String, UserId> byName(Collection<String> usernames) {
     return people(BY_NAME, "names", usernames.stream().map(SqlValues::key).toList());
   }
@@ -249,9 +255,9 @@ public final class ImportStore {
   }
 
   /**
-   * Makes a room that nobody is in yet, and remembers where it comes from.
+   * Creates a room without members and records its source ID.
    *
-   * @return its id; that of the room that a pair has already
+   * @return the room's ID, or the ID of the existing direct room of the same two users
    */
   public RoomId makeRoom(String externalId, NewRoom room) {
     boolean isDirect = room.type() == RoomType.DIRECT;
@@ -291,12 +297,12 @@ public final class ImportStore {
     }
   }
 
-  /** Whether a room that came was complete once. */
+  /** Returns whether an import of the room has ever completed. */
   public boolean isOpen(RoomId room) {
     return ask(IS_OPEN, room);
   }
 
-  /** Whether somebody is in it. */
+  /** Returns whether the room has members. */
   public boolean isInUse(RoomId room) {
     return ask(IS_IN_USE, room);
   }
@@ -324,7 +330,7 @@ public final class ImportStore {
         });
   }
 
-  /** Has those in a room who never were there, with everything read. */
+  /** Adds the users who have never been members, with all messages marked as read. */
   public void join(RoomId room, Collection<UserId> members) {
     database.transact(
         "have people join a room of an import",
@@ -341,7 +347,7 @@ public final class ImportStore {
         });
   }
 
-  /** Lets people have written in a room, without being in it. */
+  /** Allows messages from these authors to be imported without making them members. */
   public void admitWriters(RoomId room, Collection<UserId> writers, Instant now) {
     database.write(
         "admit the writers of an import",
@@ -353,7 +359,7 @@ public final class ImportStore {
         });
   }
 
-  /** Has people in a room that is complete, with everything read. */
+  /** Adds the members to a completely imported room, with all messages marked as read. */
   public void open(RoomId room, Collection<Seat> members, boolean archived, Instant now) {
     database.transact(
         "open a room of an import",
@@ -378,7 +384,7 @@ public final class ImportStore {
         });
   }
 
-  /** Whoever had read up to a {@code seq} has read what came since. */
+  /** Moves the read markers that had reached a {@code seq} to the newest message. */
   public void readOn(RoomId room, long before) {
     database.write(
         "have an import read",
@@ -389,7 +395,7 @@ public final class ImportStore {
         });
   }
 
-  /** When messages were edited last, by their {@code seq}. */
+  /** Sets the time of the last edit of messages, by {@code seq}. */
   public void markEdited(RoomId room, Map<Long, Instant> times) {
     List<Entry<Long, Instant>> pairs = List.copyOf(times.entrySet());
     database.transact(
@@ -461,7 +467,7 @@ public final class ImportStore {
         });
   }
 
-  /** What had ids elsewhere. */
+  /** The kind of entity that a source ID refers to. */
   public enum Kind {
     USER,
     ROOM
@@ -491,7 +497,7 @@ public final class ImportStore {
   /** The users that a message mentions, and the message that it quotes. */
   public record References(long seq, List<Mention> mentions, @Nullable Long quoteSeq) {}
 
-  /** How far an import is that somebody began in the page. */
+  /** The state of an import that was started in the web app. */
   public enum State {
     RUNNING,
     DONE,
@@ -504,8 +510,10 @@ public final class ImportStore {
   }
 
   /**
-   * @param told how far it is, or why it failed
-   * @param report JSON, for the page
+   * The status of an import.
+   *
+   * @param told the progress or the failure reason
+   * @param report JSON for the web app
    */
   public record Run(long id, State state, String told, String report, Instant updatedAt) {}
 }

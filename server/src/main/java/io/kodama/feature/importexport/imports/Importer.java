@@ -27,21 +27,21 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings an export into an installation while people use it. It can be stopped and repeated: what
- * came is known by the ids that it had, and only the rest comes. One thread; memory does not grow
- * with the export.
+ * Imports an export into a running server. An import can be interrupted and repeated: imported
+ * records are recognized by their source ids, and only the rest is imported. Not thread-safe.
+ * Memory use does not grow with the export.
  */
 public final class Importer {
 
   private static final Duration BETWEEN_WORDS = Duration.ofSeconds(5);
 
   /**
-   * What it works with.
+   * The importer's dependencies.
    *
-   * @param emoji the server's own
+   * @param emoji the server's custom emoji
    * @param rules the team settings in effect
-   * @param receiver takes in files; null where there is no place for any
-   * @param isTrial whether everything is to stay as it is
+   * @param receiver stores files; null if there is no file storage
+   * @param isTrial whether this is a dry run, which changes nothing
    */
   public record Ports(
       ImportStore imports,
@@ -146,7 +146,7 @@ public final class Importer {
     }
   }
 
-  /** When it is time for another word. */
+  /** Limits how often progress is reported. */
   private static final class Pace {
 
     private long said = System.nanoTime();
@@ -159,7 +159,7 @@ public final class Importer {
     }
   }
 
-  /** Says from time to time how far it is, and how long the rest takes. */
+  /** Periodically reports progress and the estimated remaining time. */
   private final class Progress {
 
     private final long all;

@@ -13,7 +13,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Files that come to their message when it has long been there. */
+/** Attaches files to a message that an earlier import stored. */
 final class LateFiles {
 
   private static final Sql READ =
@@ -29,8 +29,10 @@ final class LateFiles {
   private LateFiles() {}
 
   /**
-   * @param standIn what stands in a message that had neither text nor files; it goes
-   * @return whether the message is there still
+   * Attaches the files.
+   *
+   * @param standIn the placeholder text of a message that had neither text nor files; it is removed
+   * @return whether the message still exists
    */
   static boolean add(Connection connection, Place place, List<FileId> ids, String standIn)
       throws SQLException {

@@ -19,14 +19,14 @@ public final class Lines implements AutoCloseable {
   private boolean isAfterReturn;
 
   /**
-   * @param longest of a line, in characters; what is longer is passed over
+   * @param longest the maximum line length in characters; the excess is skipped
    */
   public Lines(InputStream bytes, Charset charset, int longest) {
     this.text = new BufferedReader(new InputStreamReader(bytes, charset), 1 << 16);
     this.longest = longest;
   }
 
-  /** The next, without its end; null after the last. */
+  /** Returns the next line without its terminator, or null at the end of input. */
   public @Nullable String next() throws IOException {
     StringBuilder line = new StringBuilder();
     isTooLong = false;
@@ -56,12 +56,12 @@ public final class Lines implements AutoCloseable {
     return line.toString();
   }
 
-  /** Of the line that came last, from 1. */
+  /** Returns the 1-based number of the last line read. */
   public long number() {
     return number;
   }
 
-  /** Whether a part of the line that came last is missing. */
+  /** Returns true if the last line read was truncated. */
   public boolean isTooLong() {
     return isTooLong;
   }

@@ -29,8 +29,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The files of a room's messages. They come with their message; those that could not be had then
- * come with a later import, each once. One thread.
+ * Imports the attachments of one room's messages. Files are imported with their message. A later
+ * import adds those that were unavailable, each at most once. Not thread-safe.
  */
 final class MessageFiles {
 
@@ -40,7 +40,7 @@ final class MessageFiles {
   private final String place;
   private final long maxFileSize;
 
-  /** One of a message, and the id by which it is known here. */
+  /** An attachment of a message, with its deterministic import id. */
   private record Piece(UUID id, SourceFile file) {}
 
   /**
@@ -55,7 +55,10 @@ final class MessageFiles {
     this.place = place;
   }
 
-  /** The messages among which the files of one stand here. */
+  /**
+   * Returns the ids of the message parts over which the attachments of a source message are
+   * distributed.
+   */
   static Stream<UUID> parts(Item item) {
     int count = Math.ceilDiv(item.message().files().size(), Attachment.MAX_IN_MESSAGE);
     return IntStream.range(0, count).mapToObj(item::part);
@@ -73,12 +76,12 @@ final class MessageFiles {
         .toList();
   }
 
-  /** Counts those of messages that are new. */
+  /** Counts the attachments of new messages. */
   void announce(List<Item> news) {
     news.forEach(item -> item.message().files().forEach(this::announce));
   }
 
-  /** Counts a file that is to come, or says why it does not. */
+  /** Counts a file as imported and returns true, or reports why it is skipped. */
   private boolean announce(SourceFile file) {
     if (ports.files().isWithin(file)) {
       report.add(Kind.FILES, End.IMPORTED);
@@ -92,7 +95,7 @@ final class MessageFiles {
     return place + ": " + file.name();
   }
 
-  /** Takes in those of a new message that can be had. */
+  /** Stores the available attachments of a new message. */
   List<FileId> receive(RoomId home, UserId author, Item item) {
     return pieces(item).stream()
         .filter(piece -> ports.files().isWithin(piece.file()))
@@ -101,9 +104,9 @@ final class MessageFiles {
   }
 
   /**
-   * Brings what messages lack that came before.
+   * Adds missing attachments to previously imported messages.
    *
-   * @param seqs where these and their parts stand
+   * @param seqs the sequence numbers of those messages and their parts
    */
   void complete(
       RoomId home,
@@ -146,7 +149,8 @@ final class MessageFiles {
   }
 
   /**
-   * @param free how many files each part of the message may still take; none where it was deleted
+   * @param free the number of files that each part of the message can still hold; empty if the
+   *     message was deleted
    */
   private void complete(
       RoomId home, List<Piece> missing, Map<Long, Integer> free, Supplier<UserId> author) {

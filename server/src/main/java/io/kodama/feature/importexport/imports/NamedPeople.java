@@ -6,15 +6,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * People who are named in a text, until it is known what they are called here. Signs that no text
- * has stand around them.
+ * Placeholders for mentions in imported text, used until the local usernames are known. They are
+ * delimited by Unicode noncharacters, which cleaned text never contains.
  */
 public final class NamedPeople {
 
   private static final Pattern NAMED =
       Pattern.compile("\uFDD0([^\uFDD0\uFDD1]*)\uFDD1([^\uFDD0\uFDD1]*)\uFDD1");
 
-  /** Signs that cannot be stored, or that Unicode keeps for the use within programs. */
+  /** Characters that cannot be stored, and noncharacters that Unicode reserves for internal use. */
   private static final Pattern UNUSABLE =
       Pattern.compile(
           "[\0\uFDD0-\uFDEF]|[\uD800-\uDBFF](?![\uDC00-\uDFFF])|(?<![\uD800-\uDBFF])[\uDC00-\uDFFF]");
@@ -22,14 +22,16 @@ public final class NamedPeople {
   private NamedPeople() {}
 
   /**
-   * @param person an id
-   * @param written what stands there when nobody knows them
+   * Returns a placeholder for a mention.
+   *
+   * @param person the source id of the user
+   * @param written the text to use if the user is unknown
    */
   public static String name(String person, String written) {
     return '\uFDD0' + person + '\uFDD1' + written + '\uFDD1';
   }
 
-  /** What can stand in a message. To be used before anybody is named. */
+  /** Removes characters that a message cannot contain. Call before inserting placeholders. */
   public static String clean(String text) {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
@@ -50,7 +52,9 @@ public final class NamedPeople {
   }
 
   /**
-   * @param usernames by the ids of people; null for who is not known
+   * Replaces placeholders with mentions.
+   *
+   * @param usernames maps a source id to a username, or to null if the user is unknown
    */
   static String settle(String text, Function<String, @Nullable String> usernames) {
     return text.indexOf('\uFDD0') < 0

@@ -17,8 +17,8 @@ import org.apache.commons.csv.CSVRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is who, as somebody confirms it: a list that a trial writes, with an account for whoever was
- * found by their address, and whose last column people fill in for the rest.
+ * The CSV file that maps source users to accounts. A dry run writes it, with the account filled in
+ * for users matched by email address. The administrator completes the last column for the others.
  */
 public final class PeopleFile {
 
@@ -27,20 +27,21 @@ public final class PeopleFile {
   private static final String GUEST = "guest";
   private static final char MARK = '\uFEFF';
 
-  /** With which a spreadsheet would begin to calculate. */
+  /** Leading characters that a spreadsheet treats as the start of a formula. */
   private static final String FORMULA = "=+-@\t\r";
 
   private PeopleFile() {}
 
   /**
-   * One line of the list.
+   * One row of the file.
    *
-   * @param sameName accounts here that are called the same, and may be somebody else's
-   * @param account the user name of theirs; empty for a new one
+   * @param sameName an existing account with the same username, which may belong to a different
+   *     person
+   * @param account the username of the matching account; empty to create a new one
    */
   public record Line(SourcePerson person, String sameName, String account) {}
 
-  /** The accounts that the list names, by the ids of people. */
+  /** Returns the usernames in the file, by source id. */
   static Map<String, String> read(Path file) throws IOException {
     Map<String, String> accounts = new HashMap<>();
     CSVFormat format = CSVFormat.DEFAULT.builder().setTrim(true).get();
@@ -74,7 +75,7 @@ public final class PeopleFile {
   static void write(Path file, Collection<Line> people) throws IOException {
     try (Writer out = Files.newBufferedWriter(file);
         CSVPrinter rows = new CSVPrinter(out, CSVFormat.EXCEL)) {
-      out.write(MARK); // or Excel takes it for another encoding
+      out.write(MARK); // without it, Excel assumes another encoding
       boolean hasGuests = people.stream().anyMatch(PeopleFile::isGuest);
       print(
           rows,

@@ -5,13 +5,14 @@ import io.kodama.model.ReactionText;
 import io.kodama.platform.slack.EmojiNames;
 import java.util.Optional;
 
-/** Reactions by the names that other chats give them. */
+/** Converts the reaction names of other chat products. */
 final class Reactions {
 
   private Reactions() {}
 
   /**
-   * An emoji, or the name of one of the team's own between colons; empty when it can be neither.
+   * Returns an emoji, or a custom emoji name between colons. Returns empty if the name is valid as
+   * neither.
    */
   static Optional<String> of(String name) {
     return EmojiNames.emoji(name)

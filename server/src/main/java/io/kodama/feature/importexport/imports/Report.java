@@ -14,18 +14,18 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What became of everything that an export has. One thread. */
+/** The outcome of every record in an export. Not thread-safe. */
 public final class Report {
 
-  /** What is counted. */
+  /** The kinds of records that are counted. */
   public enum Kind {
     PEOPLE,
     ROOMS,
     MESSAGES,
     FILES,
-    /** The team's own. */
+    /** Custom emoji. */
     EMOJI,
-    /** Of messages that came now or before. */
+    /** This and the next three kinds count details of both new and previously imported messages. */
     REPLIES,
     REACTIONS,
     EDITED,
@@ -34,7 +34,7 @@ public final class Report {
     OTHER
   }
 
-  /** Of the first five, where each ended. */
+  /** The outcome of a record. */
   public enum End {
     IMPORTED,
     THERE_ALREADY,
@@ -89,7 +89,7 @@ public final class Report {
     name(reason.name(), printable(place) + " " + reason);
   }
 
-  /** What was to come and did not. */
+  /** Recounts a record that was counted as imported but then failed. */
   void failed(Kind kind, String place, String why) {
     add(kind, End.IMPORTED, -1);
     add(kind, End.FAILED);
@@ -132,7 +132,7 @@ public final class Report {
     return counts.getOrDefault(kind, Map.of()).getOrDefault(end, 0L);
   }
 
-  /** All of a kind that the export has. */
+  /** Returns the total number of records of a kind in the export. */
   public long read(Kind kind) {
     return Arrays.stream(End.values()).mapToLong(end -> count(kind, end)).sum();
   }
@@ -141,12 +141,12 @@ public final class Report {
     return Map.copyOf(reasons);
   }
 
-  /** Whether everything that could come is there. */
+  /** Returns true if no record failed. */
   public boolean isWhole() {
     return Arrays.stream(Kind.values()).allMatch(kind -> count(kind, End.FAILED) == 0);
   }
 
-  /** For people: what was read is what came, was there, was left out and failed, together. */
+  /** Returns a human-readable table. The number read is the sum of the other columns. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -177,7 +177,7 @@ public final class Report {
     return lines;
   }
 
-  /** For the page: what became of how many, and the first that did not come. */
+  /** Returns the counts and the first skipped records as JSON, for the web app. */
   public String json() {
     Map<String, Object> counted = new LinkedHashMap<>();
     for (Kind kind : Kind.values()) {

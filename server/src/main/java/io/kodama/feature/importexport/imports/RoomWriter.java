@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the messages of one room in their order, a thousand at a time. A message is known by an id
- * that comes of the one it had, so that whatever is repeated is stored once. One thread.
+ * Stores the messages of one room in order, in batches of 1,000. Each message gets an id derived
+ * from its source id, so a repeated import stores it only once. Not thread-safe.
  */
 final class RoomWriter {
 
@@ -43,7 +43,7 @@ final class RoomWriter {
   /** A batch also ends at about this many bytes. */
   private static final int MAX_BATCH = 8 << 20;
 
-  /** Where there was a file alone, and nothing of it came along. */
+  /** The text of a message whose only content was a file that is missing from the export. */
   static final String LOST = "[file]";
 
   private final Importer.Ports ports;
@@ -65,18 +65,18 @@ final class RoomWriter {
   private long time = Long.MIN_VALUE;
   private long waitingSize;
 
-  /** The newest message in a room that is ours. */
+  /** The newest sequence number in a room that only this import writes to. */
   private long newest;
 
   /**
    * A message of the export.
    *
-   * @param root the id of the message that begins its thread; null for none
+   * @param root the id of its thread's root message; null for none
    * @param quoted the id of the message that it quotes; null for none
    */
   record Item(UUID id, @Nullable UUID root, @Nullable UUID quoted, SourceMessage message) {
 
-    /** Where its part stands, when it is more than one message here. */
+    /** Returns the id of a part, for a source message that is split into several messages. */
     UUID part(int number) {
       return number == 0
           ? id
@@ -181,8 +181,8 @@ final class RoomWriter {
   }
 
   /**
-   * An answer needs the place of the message that begins its thread: in a room that is ours it is
-   * known before, elsewhere the answer waits until that message is stored.
+   * A reply needs the sequence number of its thread's root. If only this import writes to the room,
+   * that number is known in advance. Otherwise the reply waits until the root is stored.
    */
   private void store(RoomId home, List<Item> news, Map<UUID, Long> places, List<Planned> changes)
       throws IOException {
@@ -272,7 +272,8 @@ final class RoomWriter {
   }
 
   /**
-   * More than one where there is more than a message takes: put together their texts are the text.
+   * Splits a source message that exceeds the limits of one message. The texts of the parts
+   * concatenate to the original text.
    */
   private List<Draft> drafts(RoomId home, Item item, Map<UUID, Long> places) throws IOException {
     SourceMessage message = item.message();

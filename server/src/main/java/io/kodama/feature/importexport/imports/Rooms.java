@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rooms of an export here. Nobody is in a new one before all its messages are there, so that
- * nobody hears of them one by one. One thread.
+ * Creates and finalizes the rooms of an export. A new room gets its members only after all its
+ * messages are stored, so that members are not notified of each message. Not thread-safe.
  */
 final class Rooms {
 
@@ -45,13 +45,13 @@ final class Rooms {
   }
 
   /**
-   * Where messages go.
+   * The room that messages are imported into.
    *
-   * @param id null in a trial for a room that is not there yet
-   * @param isNew whether no import finished it before
-   * @param isOurs whether it was made for this import, so that nothing but this can stand in it
-   * @param isInUse whether people are in it, who are not to hear of what comes
-   * @param before the newest message that was there
+   * @param id null in a dry run if the room does not exist yet
+   * @param isNew whether no earlier import has finished the room
+   * @param isOurs whether this import created the room and is its only writer
+   * @param isInUse whether the room has members, who must not be notified of imported messages
+   * @param before the newest sequence number before the import
    * @param name identifies the room in the report
    */
   record Place(
@@ -63,8 +63,10 @@ final class Rooms {
       String name) {}
 
   /**
-   * @param known its id here; null when it never came
-   * @param sinceMillis when it began, for a new one
+   * Finds or creates the target room.
+   *
+   * @param known the local room id; null if the room was never imported
+   * @param sinceMillis the creation time for a new room
    */
   Place find(SourceRoom room, @Nullable Long known, long sinceMillis) {
     String label = label(room);
@@ -177,7 +179,7 @@ final class Rooms {
 
   private RoomId make(SourceRoom room, long sinceMillis) {
     List<UserId> pair = List.copyOf(members(room));
-    // Two who are one person here have no talk of two.
+    // Two source users that map to one account cannot have a direct room.
     RoomType type =
         switch (room.kind()) {
           case CHANNEL -> RoomType.CHANNEL;
@@ -198,7 +200,7 @@ final class Rooms {
                 Instant.ofEpochMilli(Contents.isTime(created) ? created : sinceMillis)));
   }
 
-  /** Notes to oneself are called by who writes them. */
+  /** A note-to-self room is named after its only member. */
   private @Nullable String name(SourceRoom room) {
     boolean isNotes = room.own() == null && room.members().size() == 1;
     SourcePerson only = isNotes ? accounts.person(room.members().getFirst()) : null;

@@ -5,14 +5,14 @@ import io.kodama.feature.users.csv.Roster.Entry;
 import java.util.List;
 import java.util.Locale;
 
-/** People alone, from a table. */
+/** Imports only users, from a CSV user list. */
 public final class RosterSource implements Source {
 
   private final String file;
   private final List<Entry> entries;
 
   /**
-   * @param file what it is called
+   * @param file the file name, for the report
    */
   public RosterSource(String file, List<Entry> entries) {
     this.file = file;

@@ -7,19 +7,19 @@ import java.io.InputStream;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** An export of some chat, read from its beginning to its end. One thread. */
+/** An export of a chat product, read once from start to end. Not thread-safe. */
 public interface Source extends AutoCloseable {
 
-  /** Stands before all ids, so that those of several chats cannot meet. */
+  /** Returns the prefix of all source ids, which prevents collisions between products. */
   String name();
 
   /**
-   * Tells everything once, in whatever order it is found. What cannot be used is told as well, and
-   * ends nothing.
+   * Passes every record to the sink once, in any order. Unusable records are reported as skipped
+   * and do not end the import.
    */
   void read(Sink sink) throws IOException;
 
-  /** The bytes of a file that came with the export. */
+  /** Opens a file that is included in the export. */
   default Optional<InputStream> open(String path) throws IOException {
     return Optional.empty();
   }
@@ -27,7 +27,7 @@ public interface Source extends AutoCloseable {
   @Override
   default void close() throws IOException {}
 
-  /** Who hears it. */
+  /** Receives the records of an export. */
   interface Sink {
 
     void person(SourcePerson person);
@@ -36,7 +36,7 @@ public interface Source extends AutoCloseable {
 
     void message(SourceMessage message) throws IOException;
 
-    /** One of the team's own emoji, by its name. */
+    /** Adds a custom emoji. The file name is the emoji name. */
     void emoji(SourceFile emoji);
 
     /**

@@ -7,18 +7,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody said in another chat.
+ * A message of the source system.
  *
- * @param room its id
- * @param author the id of a person, who need not have been told of
- * @param atMillis when, since 1970
- * @param order by which messages of a room stand in a row; those with the same in the order told
- * @param id unique in the room, or nearly: those with the same are told apart by their order
- * @param thread the id of the message that begins its thread; null for none
- * @param inRoom whether the room shows it too
+ * @param room the source id of the room
+ * @param author the source id of the author, who need not be listed in the export
+ * @param atMillis the time in epoch milliseconds
+ * @param order the sort key within the room; ties keep the order in which they were read
+ * @param id unique in the room, or nearly so: duplicates are distinguished by their order
+ * @param thread the id of its thread's root message; null for none
+ * @param inRoom whether a reply is also shown in the room
  * @param text in Kodama's Markdown
- * @param editedMillis 0 for never
- * @param own null for one of another chat
+ * @param editedMillis 0 if never edited
+ * @param own null unless the source is Kodama
  */
 public record SourceMessage(
     String room,
@@ -35,7 +35,7 @@ public record SourceMessage(
     List<SourceFile> files,
     @Nullable Own own) {
 
-  /** One of another chat. */
+  /** Creates a message from another chat product. */
   public SourceMessage(
       String room,
       String author,
@@ -78,10 +78,10 @@ public record SourceMessage(
   }
 
   /**
-   * What only messages of another Kodama have.
+   * The fields that only a Kodama export has.
    *
-   * @param type the message's
-   * @param quote the id of the message that it quotes; null for none
+   * @param type the message type
+   * @param quote the id of the quoted message; null for none
    * @param pinnedMillis 0 if unknown
    * @param mentions null if the export does not list them
    */
@@ -106,17 +106,17 @@ public record SourceMessage(
   public record SourceMention(int from, int to, @Nullable String user) {}
 
   /**
-   * @param name between colons or not, or an emoji
+   * @param name an emoji, or an emoji name with or without colons
    */
   public record SourceReaction(String name, String user) {}
 
   /**
-   * @param path where it is in the export; null when it is not
-   * @param url where it was; null when nobody knows
+   * @param path the path in the export; null if the file is not included
+   * @param url the original URL; null if unknown
    */
   public record SourceFile(String name, @Nullable String path, @Nullable String url) {
 
-    /** Why one does not come that cannot be had. */
+    /** Returns the reason for skipping this file when it is unavailable. */
     LeftOut whyNot() {
       return url == null ? LeftOut.FILE_GONE : LeftOut.FILE_ELSEWHERE;
     }

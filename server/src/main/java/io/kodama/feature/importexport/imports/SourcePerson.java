@@ -24,10 +24,10 @@ public record SourcePerson(
     @Nullable Own own) {
 
   /**
-   * What only a Kodama export has.
+   * The fields that only a Kodama export has.
    *
    * @param createdMillis 0 if unknown
-   * @param bot the rights and commands of a bot; null for users and the accounts of webhooks
+   * @param bot the permissions and commands of a bot; null for users and webhook accounts
    */
   public record Own(
       boolean isAdmin,
@@ -36,7 +36,7 @@ public record SourcePerson(
       @Nullable Picture picture,
       BotStore.@Nullable Change bot) {}
 
-  /** The paths of a profile picture in the export. */
+  /** The paths of an avatar in the export. */
   public record Picture(String small, String large) {}
 
   /** The type of account. */
@@ -74,7 +74,7 @@ public record SourcePerson(
   }
 
   /**
-   * Returns the email address if it is valid. Bots have none, so that nobody can sign in as one.
+   * Returns the email address if it is valid. Bots have none, which prevents signing in as a bot.
    */
   Optional<String> address() {
     return Optional.ofNullable(type == Type.BOT ? null : email).flatMap(AccountRules::email);

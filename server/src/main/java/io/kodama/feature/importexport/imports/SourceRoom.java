@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A conversation of another chat.
+ * A room of the source system.
  *
- * @param name null for one that is called by its people
- * @param members ids of people; writers who are not among them are not let in
+ * @param name null for a room that is named after its members
+ * @param members the source ids of the members; other authors do not become members
  * @param description the topic and purpose; empty for none
  * @param own null unless the source is Kodama
  */
@@ -28,7 +28,7 @@ public record SourceRoom(
     @Nullable Own own) {
 
   /**
-   * What only a Kodama export has.
+   * The fields that only a Kodama export has.
    *
    * @param createdMillis 0 if unknown
    * @param joinedMillis by member id
@@ -68,12 +68,12 @@ public record SourceRoom(
     return new SourceRoom(id, kind, name, members, creator, archived, text, admins, own);
   }
 
-  /** Who may come. */
+  /** The room type, which determines who may join. */
   public enum Kind {
     CHANNEL,
-    /** A private one, of however many people. */
+    /** A private room with any number of members. */
     GROUP,
-    /** Of two people, for ever. */
+    /** A room with a fixed pair of members. */
     DIRECT
   }
 }

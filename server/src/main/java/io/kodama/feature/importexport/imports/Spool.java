@@ -23,8 +23,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts messages in order, room by room, however many there are: what does not fit into a little
- * memory waits in files, each in order, which are read side by side in the end. One thread.
+ * Sorts any number of messages by room and order, using an external merge sort. Messages that
+ * exceed a small memory buffer are spilled to sorted files, which are merged at the end. Not
+ * thread-safe.
  */
 final class Spool implements AutoCloseable {
 
@@ -42,7 +43,7 @@ final class Spool implements AutoCloseable {
   private long told;
 
   /**
-   * @param message is read once, before the next line of the same run
+   * @param message must be read once, before the next entry of the same run
    */
   private record Line(int room, long order, long told, Supplier<String> message) {
 
@@ -94,7 +95,10 @@ final class Spool implements AutoCloseable {
     bytes = 0;
   }
 
-  /** All messages, those of a room one after the other. Once; nothing is added any more. */
+  /**
+   * Returns all messages, sorted and grouped by room. Call once, after all messages have been
+   * added.
+   */
   Iterator<SourceMessage> inOrder() throws IOException {
     lines.sort(ORDER);
     PriorityQueue<Run> runs = new PriorityQueue<>(Comparator.comparing(Run::first, ORDER));
@@ -122,7 +126,7 @@ final class Spool implements AutoCloseable {
     };
   }
 
-  /** Lines in order, the first of them at hand. */
+  /** A sorted run with one entry of lookahead. */
   private static final class Run {
 
     private final Iterator<Line> rest;
@@ -146,7 +150,10 @@ final class Spool implements AutoCloseable {
     }
   }
 
-  /** The lines of one file. Only their keys are read ahead, however long the messages are. */
+  /**
+   * Reads the entries of one spill file. Only their keys are read ahead, however long the messages
+   * are.
+   */
   private static final class Laid implements Iterator<Line> {
 
     private final DataInputStream in;

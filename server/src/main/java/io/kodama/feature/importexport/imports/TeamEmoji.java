@@ -14,7 +14,9 @@ import java.io.InputStream;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The team's own emoji. One whose name somebody uses here already stays as it is. One thread. */
+/**
+ * Imports custom emoji. An existing emoji with the same name is left unchanged. Not thread-safe.
+ */
 final class TeamEmoji {
 
   private final Importer.Ports ports;
@@ -23,7 +25,7 @@ final class TeamEmoji {
   private final Accounts accounts;
   private final EmojiMaker maker;
 
-  /** Nobody who is here added them. */
+  /** The creator id for emoji whose creator has no account. */
   private final UserId nobody;
 
   TeamEmoji(Importer.Ports ports, Source source, Report report, Accounts accounts) {

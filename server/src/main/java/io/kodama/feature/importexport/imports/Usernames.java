@@ -75,7 +75,7 @@ final class Usernames {
     return cut(dotted.replaceAll("^[^\\p{L}\\p{Nd}]+|[.]+$", ""), MAX_STEM);
   }
 
-  /** Returns at most so many code points. */
+  /** Truncates text to the given number of code points. */
   static String cut(String text, int longest) {
     return text.codePointCount(0, text.length()) <= longest
         ? text

@@ -1,7 +1,6 @@
 /**
- * Around the server: brings what people wrote in another chat. Whatever it was, it is read as a
- * {@link io.kodama.imports.Source}, put in order, and stored as messages that have always been
- * there.
+ * Imports users, rooms and messages from other chat products. Each format is read as a {@link
+ * io.kodama.imports.Source}; its messages are sorted and stored as ordinary history.
  */
 @NullMarked
 package io.kodama.feature.importexport.imports;

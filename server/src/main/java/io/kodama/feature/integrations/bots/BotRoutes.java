@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Accounts of programs, as administrators make them. */
+/** Lets administrators manage bot accounts. */
 public final class BotRoutes implements Routes {
 
   private static final String ALL = "/admin/bots";
@@ -41,7 +41,7 @@ public final class BotRoutes implements Routes {
   private static final int LONGEST_HINT = 100;
   private static final int LONGEST_DESCRIPTION = 200;
 
-  /** Letters of any script: people type it behind a slash. */
+  /** A slash command name. Letters of any script are allowed. */
   private static final Pattern COMMAND = Pattern.compile("[\\p{L}\\p{M}\\p{N}_-]{1,32}");
 
   private final Bots bots;
@@ -73,7 +73,7 @@ public final class BotRoutes implements Routes {
       @Nullable List<@Nullable String> rights,
       @Nullable List<@Nullable CommandFields> commands) {}
 
-  /** What is null stays as it is. */
+  /** A null field is left unchanged. */
   public record Changed(
       @Nullable String displayName,
       @Nullable String url,
@@ -85,9 +85,9 @@ public final class BotRoutes implements Routes {
       @Nullable String name, @Nullable String hint, @Nullable String description) {}
 
   /**
-   * @param usedAt to the hour
-   * @param token told once
-   * @param secret with which calls to {@code url} are signed; told once
+   * @param usedAt accurate to the hour
+   * @param token returned only once
+   * @param secret the key that signs requests to {@code url}; returned only once
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record BotView(
@@ -160,8 +160,10 @@ public final class BotRoutes implements Routes {
   }
 
   /**
-   * @param url an empty text for none
-   * @param before keeps its secret
+   * Returns the bot's endpoint, or null if it has none.
+   *
+   * @param url empty for no endpoint
+   * @param before the previous endpoint, whose secret is kept
    */
   private static @Nullable Program program(@Nullable String url, @Nullable Program before) {
     return url == null || url.isEmpty()
@@ -242,7 +244,10 @@ public final class BotRoutes implements Routes {
     return Answer.done();
   }
 
-  /** A direct room stays as it is: its other one still has what was said there. */
+  /**
+   * Removes the bot from a room. Direct rooms are left unchanged so that the other member keeps the
+   * history.
+   */
   private void leave(RoomId room, UserId user) {
     if (rooms.find(room).filter(found -> found.type() != RoomType.DIRECT).isPresent()) {
       arrivals.left(user, room, rooms.removeMember(room, user, clock.instant()));

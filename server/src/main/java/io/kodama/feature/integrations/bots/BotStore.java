@@ -24,8 +24,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accounts of programs, each with one token that is good. Any thread; blocks. Each changing call is
- * one transaction.
+ * Bot accounts, each with one valid token. Thread-safe; calls block. Each write is one transaction.
  */
 public final class BotStore {
 
@@ -48,7 +47,7 @@ public final class BotStore {
     this.database = database;
   }
 
-  /** A new one, which has the names of the account; false when the user name is taken. */
+  /** Creates a bot with the names of the given account. Returns false if the username is taken. */
   public boolean add(NewUser account, Change bot, NewToken token, Actor by) {
     UserId user = account.userId();
     return database.transact(
@@ -91,7 +90,7 @@ public final class BotStore {
     }
   }
 
-  /** By user name. */
+  /** Returns all bots, ordered by username. */
   public List<Bot> list() {
     return database.autocommit(
         "list bots",
@@ -113,7 +112,7 @@ public final class BotStore {
         });
   }
 
-  /** Those that are members of a room, by user name. */
+  /** Returns the bots that are members of a room, ordered by username. */
   public List<Bot> in(RoomId room) {
     return database.autocommit(
         "list the bots of a room",
@@ -137,7 +136,7 @@ public final class BotStore {
         SqlValues.instantOrNull(row, 9));
   }
 
-  /** What two columns say, an address and its secret. */
+  /** Reads an endpoint from two adjacent columns: its URL and its secret. */
   public static @Nullable Program program(ResultSet row, int column) throws SQLException {
     String url = row.getString(column);
     return url == null ? null : new Program(url, row.getString(column + 1));
@@ -147,7 +146,7 @@ public final class BotStore {
     return Rows.rights(row.getArray(column));
   }
 
-  /** False when there is none like it. */
+  /** Updates a bot. Returns false if it does not exist. */
   public boolean change(UserId user, Change change, Actor by, Instant now) {
     return database.transact(
         "change a bot",
@@ -166,7 +165,9 @@ public final class BotStore {
         });
   }
 
-  /** Gives it a token in the place of the one before, which ends; false when there is none. */
+  /**
+   * Replaces a bot's token and revokes the previous one. Returns false if the bot does not exist.
+   */
   public boolean renew(
       UserId user, NewToken token, @Nullable Program program, Actor by, Instant now) {
     return database.transact(
@@ -195,7 +196,7 @@ public final class BotStore {
     }
   }
 
-  /** Nothing when the token has ended, or its bot may not come. */
+  /** Returns the token's bot, or empty if the token is revoked or the bot may not sign in. */
   public Optional<Holder> holder(TokenHash token) {
     return database.autocommit(
         "find whose token this is",
@@ -213,7 +214,7 @@ public final class BotStore {
         });
   }
 
-  /** Notes when it was there last. */
+  /** Records the time of last use. */
   public void use(UserId user, Instant now) {
     database.transact(
         "note the use of a bot",
@@ -227,8 +228,8 @@ public final class BotStore {
   }
 
   /**
-   * Ends its token. What it said stays, in its name; its user name is free. False when there is
-   * none like it.
+   * Deletes a bot and revokes its token. Its messages remain under its name, and its username
+   * becomes available. Returns false if the bot does not exist.
    */
   public boolean remove(UserId user, Actor by, Instant now) {
     return database.transact(
@@ -253,8 +254,8 @@ public final class BotStore {
   /**
    * A bot.
    *
-   * @param program what is called when people want something of it; null for nothing
-   * @param usedAt to the hour; null for never
+   * @param program the endpoint that is called when users interact with the bot; null for none
+   * @param usedAt the last use, accurate to the hour; null if never used
    */
   public record Bot(
       UserId userId,
@@ -267,27 +268,28 @@ public final class BotStore {
       @Nullable Instant usedAt) {}
 
   /**
-   * What people can have it do.
+   * A slash command.
    *
-   * @param name that they type behind a slash
-   * @param hint what may stand behind that
+   * @param name the text after the slash
+   * @param hint describes the arguments
    */
   public record Command(String name, @Nullable String hint, @Nullable String description) {}
 
   /**
-   * A token that is to be good.
+   * A token to store.
    *
-   * @param id of the same kind as a sign-in's: whoever came with it leaves when it ends
+   * @param id shares its ID space with sessions; connections that use the token are closed when it
+   *     is revoked
    */
   public record NewToken(long id, TokenHash hash) {}
 
-  /** Who has a token. */
+  /** The bot that a token belongs to. */
   public record Holder(UserId userId, long tokenId, Set<Right> rights, @Nullable Instant usedAt) {}
 
   /**
-   * What a bot is from now on.
+   * The new settings of a bot.
    *
-   * @param displayName null: as before
+   * @param displayName null to keep the current name
    */
   public record Change(
       @Nullable String displayName,

@@ -22,8 +22,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accounts of programs, each with a token that lasts until another one takes its place; only its
- * hash is kept. Thread-safe; blocks.
+ * Manages bot accounts. Each has a token that is valid until it is rotated. Only its hash is
+ * stored. Thread-safe and blocking.
  */
 public final class Bots implements AccessTokens.TokenVerifier {
 
@@ -42,20 +42,20 @@ public final class Bots implements AccessTokens.TokenVerifier {
   }
 
   /**
-   * A new one.
+   * A new bot.
    *
-   * @param token told this once
+   * @param token returned only once
    */
   public record Added(Bot bot, String token) {
 
-    /** Without the token. */
+    /** Omits the token. */
     @Override
     public String toString() {
       return "Added[" + bot.userId() + "]";
     }
   }
 
-  /** Nothing when the user name is taken. */
+  /** Creates a bot. Returns empty if the username is taken. */
   public Optional<Added> add(String username, String displayName, Change bot, Actor actor) {
     Instant now = clock.instant();
     UserId user = new UserId(ids.getAsLong());
@@ -81,20 +81,20 @@ public final class Bots implements AccessTokens.TokenVerifier {
     return store.find(user);
   }
 
-  /** Those that are members of a room. */
+  /** Returns the bots that are members of a room. */
   public List<Bot> in(RoomId room) {
     return store.in(room);
   }
 
-  /** What it is then; nothing when there is none like it. */
+  /** Updates a bot and returns it, or returns empty if it does not exist. */
   public Optional<Bot> change(UserId user, Change change, Actor actor) {
     return store.change(user, change, actor, clock.instant()) ? store.find(user) : Optional.empty();
   }
 
   /**
-   * Gives a bot another token; the one before ends at once.
+   * Issues a new token and immediately revokes the previous one.
    *
-   * @param program with another secret; null where none is called
+   * @param program the endpoint with a new secret, or null if the bot has none
    */
   public Optional<String> renew(UserId user, @Nullable Program program, Actor actor) {
     String token = newToken();
@@ -107,13 +107,13 @@ public final class Bots implements AccessTokens.TokenVerifier {
     return store.remove(user, actor, clock.instant());
   }
 
-  /** Whether a text may be a bot's token, and is no person's. */
+  /** Returns whether the text has the prefix of a bot token. */
   @Override
   public boolean handles(String text) {
     return text.startsWith(PREFIX);
   }
 
-  /** Whose token this is. */
+  /** Verifies a bot token. */
   @Override
   public Verified verify(String token) {
     Optional<Holder> found = store.holder(Secrets.hash(token));

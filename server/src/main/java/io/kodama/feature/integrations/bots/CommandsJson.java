@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands of a bot in one column: {@code [["deploy", "[where]", "Brings it there"], …]}, with
- * an empty text for what there is not.
+ * Encodes a bot's commands in one column: {@code [["deploy", "[target]", "Deploys the service"],
+ * …]}. An empty string means an absent value.
  */
 final class CommandsJson {
 

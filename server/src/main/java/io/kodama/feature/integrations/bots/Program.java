@@ -1,13 +1,13 @@
 package io.kodama.feature.integrations.bots;
 
 /**
- * Another program that is called.
+ * The HTTP endpoint at which a bot or integration is called.
  *
- * @param secret with which calls are signed
+ * @param secret the key that signs the requests
  */
 public record Program(String url, String secret) {
 
-  /** Without the secret. */
+  /** Omits the secret. */
   @Override
   public String toString() {
     return "Program[" + url + "]";

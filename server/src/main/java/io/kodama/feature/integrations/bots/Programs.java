@@ -12,16 +12,16 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * Calls bots and webhooks for commands and buttons, while the user waits. A call has five seconds.
- * Concurrent calls are limited in total, per program and per user; a call past a limit is refused
- * at once. Thread-safe; blocks.
+ * Calls bots and webhooks for commands and buttons while the user waits. A call times out after
+ * five seconds. Concurrent calls are limited in total, per integration and per user; a call beyond
+ * a limit is rejected immediately. Thread-safe; blocks.
  */
 public final class Programs implements AutoCloseable {
 
-  /** The most concurrent calls of one user. */
+  /** The maximum number of concurrent calls by one user. */
   public static final int PER_USER = 8;
 
-  /** The most concurrent calls to one program. */
+  /** The maximum number of concurrent calls to one integration. */
   public static final int PER_PROGRAM = 24;
 
   private static final int TOTAL = 64;
@@ -51,7 +51,7 @@ public final class Programs implements AutoCloseable {
     record Answered(String body) implements Reply {}
 
     /**
-     * @param why for the program's maintainer
+     * @param why the reason, for the integration's maintainer
      */
     record Failed(String why) implements Reply {}
 
@@ -65,11 +65,11 @@ public final class Programs implements AutoCloseable {
   }
 
   /**
-   * Calls a program once, or twice when the connection ended before the response began. The second
-   * call has the same {@code webhook-id}.
+   * Calls an integration once, or twice if the connection closed before the response began. The
+   * second call has the same {@code webhook-id}.
    *
-   * @param userId of the user who waits for the reply
-   * @param question JSON
+   * @param userId the user who is waiting for the response
+   * @param question the JSON request body
    */
   public Reply ask(Program program, long userId, byte[] question) {
     return within(users, userId, () -> within(programs, program, () -> call(program, question)));

@@ -12,13 +12,13 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 /**
- * The client ids of a long text that a program sends at once and that becomes several messages.
- * When one of these is refused, the program sends all of it again: what was taken before must not
- * come twice. So the same text has the same ids within a minute, and for another one where its
- * first part is there by then.
+ * Derives client ids for a long webhook text that is split into several messages. If one part is
+ * rejected, the sender retries the whole text, and the parts already accepted must not be
+ * duplicated. The same text therefore gets the same ids within a one-minute window, and also in the
+ * next window if its first part is already stored.
  *
- * <p>A text that fits into one message has a new id each time: nothing of it was taken when it was
- * refused, and programs do say the same thing twice. Any thread; blocks on the store.
+ * <p>A text that fits into one message always gets a new id, because a rejection leaves nothing
+ * stored and integrations do repeat messages on purpose. Thread-safe; blocks on the store.
  */
 final class Parts {
 

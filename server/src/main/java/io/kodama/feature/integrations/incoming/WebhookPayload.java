@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the body of an incoming webhook as shell scripts send it: JSON that was put together
- * without escaping, by itself or in the form field {@code payload}. The format is detected from the
+ * Parses the body of an incoming webhook as shell scripts send it: JSON assembled without escaping,
+ * either as the whole body or in the form field {@code payload}. The format is detected from the
  * body, because scripts often send a wrong {@code Content-Type}. Thread-safe.
  */
 final class WebhookPayload {

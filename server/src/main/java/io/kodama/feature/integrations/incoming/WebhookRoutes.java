@@ -35,8 +35,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Addresses at which programs write into a room. They take what Slack's take, so that whatever
- * writes there writes here once its address is changed.
+ * Manages incoming webhooks and receives their messages. The payload format is compatible with
+ * Slack's, so an existing integration needs only a new URL.
  */
 public final class WebhookRoutes implements Routes {
 
@@ -79,16 +79,16 @@ public final class WebhookRoutes implements Routes {
   }
 
   /**
-   * @param url what is called when somebody presses a button
+   * @param url the callback URL for button presses
    */
   public record Wanted(@Nullable String name, @Nullable String url) {}
 
   /**
-   * @param url where the program writes; told once
-   * @param calls what is called when somebody presses a button
-   * @param secret with which those calls are signed; told once
-   * @param userId who made it
-   * @param usedAt to the hour
+   * @param url the URL to post to; returned only once
+   * @param calls the callback URL for button presses
+   * @param secret the key that signs callbacks; returned only once
+   * @param userId the creator
+   * @param usedAt accurate to the hour
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record WebhookView(
@@ -175,11 +175,11 @@ public final class WebhookRoutes implements Routes {
               isLast && webhook.program() != null ? buttons(payload) : List.of()),
           writer);
     }
-    // Some programs look for this very word.
+    // Some integrations check for exactly this body.
     return Answer.ok(new Answer.Bytes(Buffer.buffer("ok"), "text/plain; charset=utf-8"));
   }
 
-  /** As far as they fit. */
+  /** Returns the payload's valid buttons, up to the maximum number. */
   private static List<Button> buttons(JsonNode payload) {
     return Pressable.of(payload).stream()
         .map(one -> new Button(one.id(), label(one.label()), style(one.style())))
@@ -202,7 +202,9 @@ public final class WebhookRoutes implements Routes {
     };
   }
 
-  /** As the program calls itself, with its emoji before it. */
+  /**
+   * Returns the sender name from the payload, or the webhook's name, prefixed with the icon emoji.
+   */
   private static String name(Webhook webhook, JsonNode payload) {
     String own = payload.path("username").asText("");
     String icon =
@@ -214,7 +216,7 @@ public final class WebhookRoutes implements Routes {
     return Problem.notFound("webhook");
   }
 
-  /** What a program means that names somebody. It knows people by their user names. */
+  /** Renders Slack mentions, in which integrations refer to users by username. */
   private static final class Spoken implements Names {
 
     @Override

@@ -24,10 +24,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Addresses at which programs write into a room. Any thread; blocks. */
+/**
+ * Incoming webhooks: URLs at which integrations post messages to a room. Thread-safe; calls block.
+ */
 public final class WebhookStore {
 
-  /** Most of a room. */
+  /** The maximum number of webhooks per room. */
   public static final int MOST = 50;
 
   private static final Sql INSERT = Sql.of("webhooks", "insert_webhook");
@@ -46,7 +48,7 @@ public final class WebhookStore {
     this.database = database;
   }
 
-  /** Keeps a new one; false when its room has {@link #MOST}. */
+  /** Stores a new webhook. Returns false if its room already has {@link #MOST}. */
   public boolean add(Webhook webhook, TokenHash secret, Actor by) {
     return database.transact(
         "add a webhook",
@@ -105,7 +107,7 @@ public final class WebhookStore {
         BotStore.program(row, 7));
   }
 
-  /** The one by which an account writes. */
+  /** Returns the webhook that posts as this account. */
   public Optional<Webhook> ofWriter(UserId user) {
     return database.autocommit(
         "find the webhook of an account",
@@ -117,7 +119,7 @@ public final class WebhookStore {
         });
   }
 
-  /** Notes when it was used last. */
+  /** Records the time of last use. */
   public void use(long id, Instant now) {
     database.transact(
         "note the use of a webhook",
@@ -130,7 +132,7 @@ public final class WebhookStore {
         });
   }
 
-  /** Ends one; false when the room has none like it. */
+  /** Deletes a webhook. Returns false if the room has no such webhook. */
   public boolean remove(long id, RoomId room, Actor by, Instant now) {
     return database.transact(
         "remove a webhook",
@@ -148,7 +150,10 @@ public final class WebhookStore {
         });
   }
 
-  /** The accounts in whose names it writes, by the names that programs gave themselves. */
+  /**
+   * Returns the bot accounts that a webhook posts as, by the display names that the integrations
+   * supplied.
+   */
   public Map<String, UserId> writers(long id) {
     return database.autocommit(
         "list the accounts of a webhook", connection -> writers(connection, id));
@@ -201,8 +206,10 @@ public final class WebhookStore {
   }
 
   /**
-   * @param usedAt to the hour; null for never
-   * @param program what is called when somebody presses a button; null where it gives none
+   * An incoming webhook.
+   *
+   * @param usedAt the last use, accurate to the hour; null if never used
+   * @param program the endpoint that is called when a user presses a button; null for none
    */
   public record Webhook(
       long id,

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits the text of an incoming webhook into messages. Code stays code in every part, so that an
- * {@code @all} in a long log notifies nobody.
+ * Splits the text of an incoming webhook into messages. Code spans are closed and reopened across
+ * parts, so that an {@code @all} in a long log does not become a mention.
  */
 final class WebhookTexts {
 

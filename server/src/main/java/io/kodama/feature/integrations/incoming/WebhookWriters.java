@@ -23,8 +23,8 @@ import java.util.Optional;
 
 /**
  * Provides the account under which an incoming webhook posts. Only members can post, so the account
- * has to exist and join before the intake sees the message. A message that the intake would refuse
- * is therefore refused here first, and leaves no account behind. Any thread; blocks.
+ * has to exist and join before the intake sees the message. A message that the intake would reject
+ * is therefore rejected here first, and leaves no account behind. Thread-safe and blocking.
  */
 public final class WebhookWriters {
 
@@ -53,7 +53,7 @@ public final class WebhookWriters {
    * Returns the member of the webhook's room that posts under a sender name.
    *
    * @param texts the messages that it is about to post
-   * @throws Problem when the account would have to be created or added for a refused message
+   * @throws Problem if the account would have to be created or added for a rejected message
    */
   UserId resolve(Webhook webhook, String name, List<String> texts) {
     return webhooks

@@ -18,12 +18,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Addresses at which programs write into a room. Whoever has one can write there and nothing else;
- * only the hash of the secret in it is kept. Thread-safe; blocks.
+ * Manages incoming webhooks. A webhook's URL permits only posting to its room. Only the hash of the
+ * URL's secret is stored. Thread-safe and blocking.
  */
 public final class Webhooks {
 
-  /** The most sender names of one webhook. Further names post under the webhook's own name. */
+  /**
+   * Maximum number of sender names per webhook. Further names post under the webhook's own name.
+   */
   private static final int MOST_WRITERS = 20;
 
   /** Leaves room for a hyphen and an id. */
@@ -44,16 +46,16 @@ public final class Webhooks {
   }
 
   /**
-   * A new one.
+   * A new webhook.
    *
-   * @param secret told this once
+   * @param secret returned only once
    */
   public record Made(Webhook webhook, String secret) {}
 
   /**
-   * Nothing when the room has {@link WebhookStore#MOST}.
+   * Creates a webhook. Returns empty if the room already has {@link WebhookStore#MOST}.
    *
-   * @param program what is called when somebody presses a button; null where there are none
+   * @param program the callback for button presses, or null
    */
   public Optional<Made> make(
       RoomId room, String name, @Nullable Program program, UserId by, Actor actor) {
@@ -68,14 +70,14 @@ public final class Webhooks {
     return store.list(room);
   }
 
-  /** Finds one that is about to be used. */
+  /** Finds a webhook by its secret and records the use. */
   public Optional<Webhook> find(String secret) {
     Optional<Webhook> found = store.find(Secrets.hash(secret));
     found.ifPresent(this::note);
     return found;
   }
 
-  /** The one by which an account writes. */
+  /** Finds the webhook that posts through an account. */
   public Optional<Webhook> ofWriter(UserId user) {
     return store.ofWriter(user);
   }
@@ -89,9 +91,9 @@ public final class Webhooks {
   }
 
   /**
-   * Ends one.
+   * Deletes a webhook.
    *
-   * @return the accounts in whose names it wrote; nothing when the room has none like it
+   * @return its sender accounts, or empty if the room has no such webhook
    */
   public Optional<List<UserId>> end(long id, RoomId room, Actor actor) {
     List<UserId> writers = List.copyOf(store.writers(id).values());
@@ -125,7 +127,10 @@ public final class Webhooks {
     return AccountRules.displayName(cut(name, LONGEST_NAME)).orElse(webhook.name());
   }
 
-  /** The username ends with the id, so it is always free and takes no name that a person wants. */
+  /**
+   * The username ends with the id, so it is always available and does not take a name that a user
+   * might want.
+   */
   private NewUser account(String name) {
     UserId id = new UserId(ids.getAsLong());
     String letters = name.replaceAll("[^\\p{L}\\p{Nd}]+", "-").replaceAll("^-|-$", "");

@@ -19,17 +19,19 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Schedules the deliveries of outgoing webhooks. Each webhook with pending events gets a {@link
- * Turn} on a virtual thread of its own, within the limits of {@link Slots}, so a slow receiver
- * delays only its own events. Several processes share the work through leases in the store.
+ * Turn} on a separate virtual thread, within the limits of {@link Slots}, so a slow receiver delays
+ * only its own events. Several processes share the work through leases in the store.
  */
 public final class Callouts implements AutoCloseable {
 
   private static final String JOB = "callout";
 
-  /** Much longer than a turn. After a crash, the webhook waits until its lease has expired. */
+  /**
+   * Much longer than a delivery run. After a crash, the webhook waits until its lease has expired.
+   */
   private static final Duration LEASE = Duration.ofMinutes(2);
 
-  /** The most turns that use the database at once. */
+  /** Maximum number of delivery runs that use the database concurrently. */
   private static final int CONNECTIONS = 4;
 
   /** The stores that deliveries read and update. */
@@ -47,7 +49,7 @@ public final class Callouts implements AutoCloseable {
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("callout-turn-", 0).factory());
 
   /**
-   * @param http is closed with this object
+   * @param http closed with this object
    */
   public Callouts(Ports ports, HttpService http, Reach reach, InstantSource clock) {
     this.ports = ports;
@@ -59,12 +61,14 @@ public final class Callouts implements AutoCloseable {
     poller.start();
   }
 
-  /** Starts the turn of the webhook that has waited longest; returns false when none can start. */
+  /**
+   * Starts a delivery run for the webhook that has waited longest. Returns false if none can start.
+   */
   boolean dispatch() throws InterruptedException {
     return dispatchAfter(Optional.empty());
   }
 
-  /** Whether no turn is running or about to start. */
+  /** Returns whether no delivery run is active or about to start. */
   boolean isIdle() {
     dispatching.lock();
     try {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * One event for an outgoing webhook.
  *
- * @param rev of a change; 0 for a new message
+ * @param rev the revision of a change, or 0 for a new message
  * @param timestamp when the message was sent or changed
  */
 record Event(Message message, long rev, Instant timestamp) {

@@ -59,9 +59,9 @@ public final class ListenerRoutes implements Routes {
   public record Wanted(@Nullable String url) {}
 
   /**
-   * @param secret with which calls are signed; told once
+   * @param secret the key that signs deliveries; returned only once
    * @param userId the owner
-   * @param error of the last attempt
+   * @param error the error of the last attempt
    * @param paused null while it is active
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -88,7 +88,9 @@ public final class ListenerRoutes implements Routes {
     }
   }
 
-  /** What every member may know of a webhook. The URL can hold a secret, and so can an error. */
+  /**
+   * The details that every member may see. Omits the URL and the error, which can contain secrets.
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record SummaryView(String listenerId, UserId userId, Instant createdAt, @Nullable String paused) {
 
@@ -108,7 +110,7 @@ public final class ListenerRoutes implements Routes {
   record All(List<ListenerView> listeners) {}
 
   /**
-   * @param rev of a change; 0 for a new message
+   * @param rev the revision of a change, or 0 for a new message
    */
   record UntoldView(long seq, long rev, Instant givenUpAt, String error, boolean again) {
     static UntoldView of(Untold untold) {

@@ -22,15 +22,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Outgoing webhooks, and how far each has received its room.
+ * Outgoing webhooks and their delivery checkpoints.
  *
- * <p>A webhook pauses in the transaction in which its owner leaves the room, is removed, stops
- * being a room admin, or is deactivated or deleted. Only {@link #confirm} ends a pause. Any thread;
- * blocks.
+ * <p>A webhook is paused in the transaction in which its owner leaves the room, is removed, stops
+ * being a room admin, or is deactivated or deleted. Only {@link #confirm} resumes it. Thread-safe;
+ * calls block.
  */
 public final class ListenerStore {
 
-  /** The most webhooks in one room. */
+  /** The maximum number of webhooks per room. */
   public static final int MOST = 20;
 
   private static final int MOST_SHOWN = 1_000;
@@ -59,7 +59,7 @@ public final class ListenerStore {
     this.database = database;
   }
 
-  /** Stores a webhook, which receives the events from now on. */
+  /** Stores a webhook. It receives all subsequent events. */
   public Added add(Listener listener, String secret, Actor by) {
     return database.transact(
         "add a listener",
@@ -224,7 +224,7 @@ public final class ListenerStore {
         });
   }
 
-  /** Records up to where all events were delivered or skipped. */
+  /** Records the position up to which all events were delivered or skipped. */
   public void advance(long id, RoomHead done) {
     database.write(
         "note what a listener heard",
@@ -258,7 +258,7 @@ public final class ListenerStore {
         });
   }
 
-  /** Counts a failed attempt at the next event. */
+  /** Records a failed attempt to deliver the next event. */
   public void noteFailure(long id, String error) {
     database.write(
         "record a failed delivery",
@@ -349,7 +349,7 @@ public final class ListenerStore {
   /** The result of {@link #add}. */
   public enum Added {
     DONE,
-    /** The room has {@link #MOST}. */
+    /** The room already has {@link #MOST} webhooks. */
     TOO_MANY,
     /** The owner is not an active admin of the room. */
     NOT_ADMIN
@@ -366,13 +366,15 @@ public final class ListenerStore {
   /** Why a webhook is paused. */
   public enum Pause {
     OWNER_LOST_ACCESS,
-    /** The receiver answered 410. */
+    /** The receiver responded with 410. */
     GONE
   }
 
   /**
+   * An outgoing webhook.
+   *
    * @param madeBy the owner: the user who created it or last confirmed it
-   * @param error of the last attempt; null on success
+   * @param error the error of the last attempt; null on success
    * @param untold the number of skipped events
    * @param paused null while it is active
    */
@@ -386,7 +388,10 @@ public final class ListenerStore {
       long untold,
       @Nullable Pause paused) {}
 
-  /** The webhooks that {@link #take} passes over: all of some owners, and some rooms of others. */
+  /**
+   * The webhooks that {@link #take} skips: all webhooks of some owners, and those of other owners
+   * in some rooms.
+   */
   public record Excluded(Collection<UserId> owners, Collection<OwnerInRoom> rooms) {}
 
   /** The webhooks of one owner in one room. */
@@ -413,7 +418,7 @@ public final class ListenerStore {
   /**
    * A skipped event.
    *
-   * @param rev of a change; 0 for a new message
+   * @param rev the revision of a change; 0 for a new message
    * @param again whether it is marked for redelivery
    */
   public record Untold(long seq, long rev, Instant givenUpAt, String error, boolean again) {}

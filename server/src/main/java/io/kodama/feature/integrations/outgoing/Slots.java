@@ -42,7 +42,7 @@ final class Slots {
     return new Excluded(owners.saturated(), saturated);
   }
 
-  /** Takes a slot for a task that the latest {@link #excluded} did not exclude. */
+  /** Acquires a slot for a task that the latest {@link #excluded} did not exclude. */
   synchronized void acquire(Task task) {
     FairShare<RoomId> own =
         rooms.computeIfAbsent(task.owner(), _ -> new FairShare<>(PER_OWNER, ListenerStore.MOST));

@@ -27,7 +27,7 @@ final class Turn {
   private static final int BATCH = 20;
   private static final int GONE = 410;
 
-  /** No call starts later than this after the start of the turn. */
+  /** No request starts later than this after the start of the run. */
   private static final Duration LONGEST = Duration.ofSeconds(10);
 
   private static final Patience RETRIES =
@@ -47,11 +47,11 @@ final class Turn {
   private RoomHead done;
   private int attempts;
 
-  /** When the next turn may start at the earliest. */
+  /** The earliest start of the next run. */
   private Instant due = Instant.EPOCH;
 
   /**
-   * @param database held by the turn except while it waits for the receiver
+   * @param database held by the run except while it waits for the receiver
    */
   Turn(
       Task task,
@@ -83,7 +83,7 @@ final class Turn {
     }
   }
 
-  /** Returns whether the turn continues, as do the other methods that send. */
+  /** Returns whether the run continues, as do the other methods that send. */
   private boolean sendMessages() throws InterruptedException {
     for (Message message : ports.messages().run(room, done.seq() + 1, Long.MAX_VALUE, BATCH)) {
       if (!sendInOrder(Event.created(message), new RoomHead(message.seq(), done.rev()))) {
@@ -109,7 +109,7 @@ final class Turn {
     return true;
   }
 
-  /** Gives one more attempt to the skipped events that a room admin asked for. */
+  /** Retries once each skipped event for which a room admin requested it. */
   private void resendSkipped() throws InterruptedException {
     for (Untold untold : listeners.again(task.id(), BATCH)) {
       List<Message> found = ports.messages().run(room, untold.seq(), untold.seq(), 1);

@@ -1,7 +1,4 @@
-/**
- * Step: tells other programs what is said in the rooms that they listen to. It follows the store,
- * so that nothing is forgotten.
- */
+/** Delivers room events to outgoing webhooks. Events are read from the store, so none is lost. */
 @NullMarked
 package io.kodama.feature.integrations.outgoing;
 

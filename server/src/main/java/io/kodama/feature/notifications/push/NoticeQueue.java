@@ -5,31 +5,31 @@ import io.kodama.model.PushKind;
 import java.util.List;
 
 /**
- * Between who finds notices due and who sends them, in whatever process: one queue for each kind,
- * so that a slow service holds up its own only. The notices themselves are in the store. What is
- * lost here, or waits longer than it was taken for, comes due again; so may what was sent, if that
- * could not be written down. Any thread; blocks.
+ * Passes due notifications from the dispatcher to a sender in any process. There is one queue per
+ * kind, so a slow service delays only its own notifications. The notifications themselves are in
+ * the store. One that is lost here, or outlasts its lease, becomes due again, as may one that was
+ * sent but could not be recorded. Thread-safe; blocks.
  */
 public interface NoticeQueue extends AutoCloseable {
 
-  /** Most notices that are handed over and sent together. */
+  /** The maximum number of notifications that are queued and sent together. */
   int BATCH = 100;
 
-  /** How many batches one process has in work at once, of each kind. */
+  /** The number of batches per kind that one process sends concurrently. */
   int BATCHES_AT_ONCE = 8;
 
-  /** Takes a batch in. False when there is no room, or nobody to take it. */
+  /** Enqueues a batch. Returns false if the queue is full or unavailable. */
   boolean put(PushKind kind, List<Due> notices) throws InterruptedException;
 
-  /** Called once, on virtual threads: begins to take out what was put in. */
+  /** Starts consuming, on virtual threads. Called once per kind. */
   void open(PushKind kind, Handler handler);
 
-  /** Sends a batch. What it throws is logged, and its notices come due again. */
+  /** Sends a batch. Exceptions are logged, and the batch's notifications become due again. */
   interface Handler {
     void send(List<Due> notices) throws InterruptedException;
   }
 
-  /** Nothing more is taken out; what is being sent is finished, within some seconds. */
+  /** Stops consuming and waits a few seconds for batches in flight. */
   @Override
   void close();
 }

@@ -7,19 +7,20 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a device is to show: one for all that is new in a room.
+ * A push notification for one device, summarizing all new messages in a room.
  *
- * @param userId whose device
- * @param seq the newest message that it tells of
- * @param count how many messages it stands for
- * @param title the room, or who writes in a direct one
- * @param body who wrote, and what, as far as that may leave the server this way
- * @param urgent whether it is worth to wake a device that saves power: somebody is addressed
- * @param lifetime how long it is worth showing, more than zero
- * @param total what is new in all rooms, this one included, for services that keep one notification
- *     of all while a device is off; null when there is nothing in others
- * @param threadSeq the first message of the thread, if {@code seq} is a reply that only its thread
- *     shows; otherwise null
+ * @param userId the device's user
+ * @param seq the newest message that it covers
+ * @param count the number of messages that it covers
+ * @param title the room name, or the sender's name in a direct room
+ * @param body the sender and the content, as far as they may be sent through this service
+ * @param urgent whether it should wake a device in power-saving mode, because the user is addressed
+ *     directly
+ * @param lifetime its time to live; greater than zero
+ * @param total a summary of all rooms including this one, for services that keep only one
+ *     notification while a device is offline; null if no other room has new messages
+ * @param threadSeq the root message of the thread, if {@code seq} is a reply that is shown only in
+ *     its thread; otherwise null
  */
 public record Notification(
     UserId userId,
@@ -34,7 +35,7 @@ public record Notification(
     @Nullable String total,
     @Nullable Long threadSeq) {
 
-  /** One that says nothing of other rooms. */
+  /** Creates a notification without a summary of other rooms. */
   public Notification(
       UserId userId,
       DeviceId deviceId,
@@ -48,12 +49,15 @@ public record Notification(
     this(userId, deviceId, roomId, seq, count, title, body, urgent, lifetime, null, null);
   }
 
-  /** The same for all notifications of a room: the later takes the place of the earlier. */
+  /**
+   * Returns the collapse key. It is the same for all notifications of a room, so a later one
+   * replaces an earlier one.
+   */
   public String topic() {
     return "room-" + roomId;
   }
 
-  /** Without its text. */
+  /** Omits the text. */
   @Override
   public String toString() {
     return "Notification[room=%s, seq=%d, count=%d]".formatted(roomId, seq, count);

@@ -4,30 +4,29 @@ import io.kodama.feature.notifications.store.DeviceStore.Subscription;
 import io.kodama.model.PushKind;
 import io.kodama.platform.outbound.PushOutcome;
 
-/** Somebody who shows notifications on devices. Any number of threads; blocks. */
+/** A service that delivers push notifications to devices. Thread-safe; blocks. */
 public interface PushService extends AutoCloseable {
 
   PushKind kind();
 
   /**
-   * The part of the service that fails or stands as one: its host. Who is slow there slows nobody
-   * who is elsewhere.
+   * Returns the host that serves a device. It is the unit of failure isolation: a slow host does
+   * not delay others.
    */
   String host(Subscription device);
 
   /**
-   * Whether of all that is sent to a device while it is off one notification is kept, and not one
-   * for each room.
+   * Returns true if the service keeps only one notification in total while the device is offline,
+   * instead of one per room.
    */
   default boolean keepsOne(Subscription device) {
     return false;
   }
 
   /**
-   * Hands over one notification. It takes the place of an earlier one of the same room on that
-   * device.
+   * Sends one notification. It replaces an earlier one for the same room on that device.
    *
-   * @return within some ten seconds; never throws for what the service or the network does
+   * @return the outcome, within about ten seconds; service and network failures are never thrown
    */
   PushOutcome send(Subscription device, Notification notification) throws InterruptedException;
 

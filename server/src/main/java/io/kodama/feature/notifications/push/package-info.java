@@ -1,9 +1,9 @@
 /**
- * Port: notifications on devices that chat does not reach. One {@link io.kodama.push.PushService}
- * for each {@link io.kodama.message.PushKind}, and {@link io.kodama.push.NoticeQueue} between who
- * decides and who sends. Calls block and belong on virtual threads. Adapters: services {@code
- * .webpush}, {@code .fcm}, {@code .apns}, {@code .webhook}, {@code .log}; queues {@code .memory},
- * {@code .rabbit}.
+ * Push notifications for devices that are not connected. There is one {@link
+ * io.kodama.push.PushService} per {@link io.kodama.message.PushKind}, and a {@link
+ * io.kodama.push.NoticeQueue} between the dispatcher and the senders. Calls block and should run on
+ * virtual threads. Service adapters: {@code .webpush}, {@code .fcm}, {@code .apns}, {@code
+ * .webhook}, {@code .log}. Queue adapters: {@code .memory}, {@code .rabbit}.
  */
 @NullMarked
 package io.kodama.feature.notifications.push;

@@ -25,12 +25,15 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A user's devices, where notifications reach them, and which the user wants. */
+/** Users' devices, push subscriptions and notification preferences. */
 public final class DeviceStore {
 
-  // Devices and what their users want to be notified of, on PostgreSQL.
+  // The PostgreSQL implementation of {@link DeviceStore}.
 
-  /** Most devices of one user that are notified: each message costs a call for each of them. */
+  /**
+   * The maximum number of push subscriptions per user. Each message costs one request per
+   * subscription.
+   */
   public static final int MAX_SUBSCRIPTIONS = 20;
 
   private static final Sql DEVICES = Sql.of("devices", "devices_of_user");
@@ -51,7 +54,7 @@ public final class DeviceStore {
     this.database = database;
   }
 
-  /** Devices that are signed in or notified, by id. */
+  /** Returns the devices that have a session or a push subscription, ordered by ID. */
   public List<Device> devices(UserId user) {
     return database.autocommit(
         "read devices",
@@ -69,11 +72,12 @@ public final class DeviceStore {
   }
 
   /**
-   * Has a device notified from now on, in place of what was said before. The same address of
-   * another device or user is taken from it: a browser has one, whoever signs in. Past {@link
-   * #MAX_SUBSCRIPTIONS} the one that asked longest ago is given up.
+   * Creates or replaces a device's push subscription. Removes the same address from any other
+   * device or user, because a browser has one address for all users. Above {@link
+   * #MAX_SUBSCRIPTIONS}, the least recently registered subscription is deleted.
    *
-   * @param signIn the device whose sign-in asks for it, and with which it ends; null for none
+   * @param signIn the device whose session makes the request; the subscription ends with that
+   *     session. Null for none
    */
   public void subscribe(
       UserId user,
@@ -116,7 +120,7 @@ public final class DeviceStore {
         });
   }
 
-  /** Ends it; nothing happens when there was nothing to end. */
+  /** Deletes a device's push subscription, if it has one. */
   public void unsubscribe(UserId user, DeviceId device) {
     database.autocommit(
         "unsubscribe a device",
@@ -130,10 +134,11 @@ public final class DeviceStore {
   }
 
   /**
-   * Ends it: the service says that nobody is at this address.
+   * Deletes a subscription whose address the push service reports as invalid.
    *
-   * @param since when the service knew; null for now
-   * @return false when the device has asked again since, or has another address, so that it stays
+   * @param since when the service detected this; null for now
+   * @return false if the subscription is kept because the device has since subscribed again or has
+   *     another address
    */
   public boolean forget(UserId user, DeviceId device, String address, @Nullable Instant since) {
     return database.autocommit(
@@ -149,7 +154,7 @@ public final class DeviceStore {
         });
   }
 
-  /** What the user wants in general; everything at any time when nothing was ever said. */
+  /** Returns the user's global preferences. The default is to notify of everything at any time. */
   public Wishes wishes(UserId user) {
     return database
         .autocommit(
@@ -181,7 +186,7 @@ public final class DeviceStore {
         });
   }
 
-  /** What a member wants of one room; empty when not a member. */
+  /** Returns a member's preferences for a room, or empty if the user is not a member. */
   public Optional<RoomWishes> roomWishes(RoomId room, UserId user) {
     return database.autocommit(
         "read notification settings of a room",
@@ -194,7 +199,7 @@ public final class DeviceStore {
         });
   }
 
-  /** False when not a member. */
+  /** Stores a member's preferences for a room. Returns false if the user is not a member. */
   public boolean setRoomWishes(RoomId room, UserId user, RoomWishes wishes) {
     Notify level = wishes.level();
     Instant mutedUntil = wishes.mutedUntil();
@@ -219,7 +224,10 @@ public final class DeviceStore {
     return Notify.valueOf(word.toUpperCase(Locale.ROOT));
   }
 
-  /** From three columns, which are begin, end and zone, and that of the quiet days. */
+  /**
+   * Reads quiet hours from three adjacent columns (start, end and time zone) and the column of
+   * quiet days.
+   */
   static @Nullable QuietHours quietHours(ResultSet row, int column, int days) throws SQLException {
     LocalTime from = row.getObject(column, LocalTime.class);
     return from == null
@@ -232,29 +240,32 @@ public final class DeviceStore {
   }
 
   /**
-   * @param signedInAt null when a device is only notified: its user's tokens come from an
-   *     application's backend
-   * @param pushKind null when it is not notified
+   * A device.
+   *
+   * @param signedInAt null if the device has only a push subscription, because its user's tokens
+   *     come from an application's backend
+   * @param pushKind null if it has no push subscription
    */
   public record Device(
       DeviceId deviceId, @Nullable Instant signedInAt, @Nullable PushKind pushKind) {}
 
-  /** Who shows what an Android device is sent. */
+  /** Determines what displays a push message on an Android device. */
   public enum Payload {
-    /** The system does, also when the app knows nothing of it. */
+    /** The system displays it, without support from the app. */
     NOTIFICATION,
-    /** The app does. */
+    /** The app displays it. */
     DATA
   }
 
   /**
-   * Where a device can be reached.
+   * A push subscription.
    *
-   * @param address what the service knows it by: a URL for {@link PushKind#WEBPUSH}, else a token
-   * @param publicKey of a browser: its P-256 point, base64url; null for other kinds
-   * @param secret shared with a browser: 16 bytes, base64url; null for other kinds
-   * @param language of what the notification says: {@code en} or {@code ja}
-   * @param payload what an app for {@link PushKind#FCM} is sent
+   * @param address the device's address at the push service: a URL for {@link PushKind#WEBPUSH},
+   *     otherwise a token
+   * @param publicKey the browser's P-256 point, base64url; null for other kinds
+   * @param secret the 16-byte secret shared with the browser, base64url; null for other kinds
+   * @param language the language of notifications: {@code en} or {@code ja}
+   * @param payload the message type for {@link PushKind#FCM}
    */
   public record Subscription(
       PushKind kind,
@@ -264,7 +275,7 @@ public final class DeviceStore {
       String language,
       Payload payload) {
 
-    /** With a notification that the system shows. */
+    /** Creates a subscription whose notifications the system displays. */
     public Subscription(
         PushKind kind,
         String address,
@@ -274,7 +285,7 @@ public final class DeviceStore {
       this(kind, address, publicKey, secret, language, Payload.NOTIFICATION);
     }
 
-    /** Without what would let others notify the device. */
+    /** Omits the values that would let a third party send notifications to the device. */
     @Override
     public String toString() {
       return "Subscription[" + kind + "]";
@@ -282,7 +293,9 @@ public final class DeviceStore {
   }
 
   /**
-   * @param quiet null for never
+   * A user's global notification preferences.
+   *
+   * @param quiet null for no quiet hours
    */
   public record Wishes(Notify level, @Nullable QuietHours quiet) {
 
@@ -290,30 +303,33 @@ public final class DeviceStore {
   }
 
   /**
-   * Hours of each day in which nothing is told; it is told afterwards, unless read by then.
+   * Daily hours during which notifications are deferred. They are sent afterwards if the messages
+   * are still unread.
    *
-   * @param to past midnight when it is not after {@code from}
-   * @param days quiet from midnight to midnight, as a weekend is
+   * @param to on the next day if it is not after {@code from}
+   * @param days days that are quiet from midnight to midnight, such as a weekend
    */
   public record QuietHours(LocalTime from, LocalTime to, ZoneId zone, Set<DayOfWeek> days) {
 
-    /** A week has no more stretches of quiet than that. */
+    /** The maximum number of quiet periods in a week. */
     private static final int STRETCHES = 2 * DayOfWeek.values().length;
 
     public QuietHours {
       days = Set.copyOf(days);
     }
 
-    /** The same hours on all days. */
+    /** Creates quiet hours that are the same on all days. */
     public QuietHours(LocalTime from, LocalTime to, ZoneId zone) {
       this(from, to, zone, Set.of());
     }
 
-    /** When the quiet ends that there is at a time; empty when there is none. */
+    /**
+     * Returns the end of the quiet period that contains a time, or empty if the time is not quiet.
+     */
     public Optional<Instant> endAt(Instant time) {
       Instant end = time;
       for (int i = 0; i < STRETCHES; i++) {
-        // A night may lead into a quiet day, and that one into the next night.
+        // Periods can be adjacent: a night, then a quiet day, then the next night.
         Instant next = stretchAt(end.atZone(zone));
         if (!next.isAfter(end)) {
           break;
@@ -323,7 +339,10 @@ public final class DeviceStore {
       return end.equals(time) ? Optional.empty() : Optional.of(end);
     }
 
-    /** When this day or these hours end; the time itself where it is not quiet. */
+    /**
+     * Returns the end of the current quiet day or quiet hours, or the given time if it is not
+     * quiet.
+     */
     private Instant stretchAt(ZonedDateTime here) {
       if (days.contains(here.getDayOfWeek())) {
         return here.toLocalDate().plusDays(1).atStartOfDay(zone).toInstant();

@@ -15,19 +15,18 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Somebody who reads along with what is stored and does something about it, in a place of their
- * own: how far they have come in each room, and which server is at work on it. What they do can be
- * derived from committed messages and their changes alone, so nobody has to tell them anything, and
- * nobody can forget to.
+ * A consumer of committed messages, with a checkpoint and a lease per room. Its work is derived
+ * only from committed messages and their changes, so producers need not notify it and no
+ * notification can be missed.
  *
- * <p>Several servers may call at once. Rooms are taken for a time: who dies with them leaves them
- * to others, who do again what was not written down as done.
+ * <p>Several servers may call concurrently. If a server crashes, its leases expire and another
+ * server repeats the work after the last checkpoint.
  */
 public final class Follower {
 
-  // A follower on PostgreSQL. Only rooms that concern it have a row; who gives it one is up to its
-  // purpose. Those of {@link Purpose#PUSH} get theirs from the moment that they have somebody to
-  // notify.
+  // A message consumer with its checkpoints in PostgreSQL. Only relevant rooms have a row, and each
+  // purpose determines when the row is created. For {@link Purpose#PUSH}, a room gets one as soon
+  // as it has a member to notify.
 
   private static final Sql BEHIND = Sql.of("followers", "rooms_behind");
   private static final Sql TAKE = Sql.of("followers", "take_rooms");
@@ -41,7 +40,7 @@ public final class Follower {
     this.name = SqlValues.word(purpose);
   }
 
-  /** Rooms in which something is not dealt with; 10,000 at most. */
+  /** Returns up to 10,000 rooms with unprocessed messages or changes. */
   public List<Behind> behind() {
     return database.autocommit(
         "look for rooms that wait for " + name,
@@ -59,8 +58,8 @@ public final class Follower {
   }
 
   /**
-   * Takes rooms, to deal with them alone; those that nobody else has, and in which nobody has moved
-   * on since they were found.
+   * Acquires exclusive leases on rooms. Skips rooms that are already leased or whose checkpoint has
+   * advanced since they were listed.
    */
   public Set<RoomId> take(Collection<Behind> rooms, Instant now, Instant until) {
     return database.autocommit(
@@ -78,7 +77,7 @@ public final class Follower {
         });
   }
 
-  /** Moves on in rooms, never back, and gives them to whoever wants them next. */
+  /** Advances the checkpoints of rooms, never backward, and releases their leases. */
   public void advance(Map<RoomId, RoomHead> places) {
     if (places.isEmpty()) {
       return;
@@ -97,19 +96,21 @@ public final class Follower {
         });
   }
 
-  /** What is done. */
+  /** Identifies a consumer. */
   public enum Purpose {
-    /** People are notified of what did not reach them. */
+    /** Sends push notifications for undelivered messages. */
     PUSH
   }
 
   /**
-   * @param done up to where all is dealt with
-   * @param head where the room stands
+   * The unprocessed part of a room.
+   *
+   * @param done the position up to which everything is processed
+   * @param head the room's latest position
    */
   public record Behind(RoomId roomId, RoomHead done, RoomHead head) {
 
-    /** How many messages and changes are left. */
+    /** Returns the number of unprocessed messages and changes. */
     public long left() {
       return head.seq() - done.seq() + head.rev() - done.rev();
     }

@@ -31,11 +31,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What devices are still to be told, and when. Everything here follows from committed messages, so
- * that nobody has to say anything for a notification to be due, and nobody can forget to.
+ * Pending push notifications and their due times. They are derived only from committed messages, so
+ * producers need not request a notification and none can be missed.
  *
- * <p>Several servers may call at once. Work is taken for a time: who dies with it leaves it to
- * others, who may then do it again.
+ * <p>Several servers may call concurrently. Work is leased: if a server crashes, another server
+ * takes over and may repeat the work.
  */
 public final class NoticeStore {
 
@@ -52,7 +52,7 @@ public final class NoticeStore {
   private static final Sql UNREAD = Sql.of("notices", "unread_of_users");
   private static final Sql SETTLE = Sql.of("notices", "settle_notices");
 
-  /** One order for all who write many: they cannot deadlock. */
+  /** All batch writers use this order, which prevents deadlocks. */
   private static final Comparator<Notice> IN_ORDER =
       Comparator.comparing(Notice::roomId)
           .thenComparing(Notice::userId)
@@ -65,10 +65,10 @@ public final class NoticeStore {
   }
 
   /**
-   * The devices of members who want to hear of these rooms, in an order that goes on after the last
-   * of the page before.
+   * Lists the devices of members who have notifications enabled for these rooms, using keyset
+   * pagination.
    *
-   * @param after null for the first page
+   * @param after the last entry of the previous page; null for the first page
    */
   public List<Candidate> candidates(
       Collection<RoomId> rooms, @Nullable Candidate after, Instant now, int limit) {
@@ -105,8 +105,8 @@ public final class NoticeStore {
   }
 
   /**
-   * The newest messages of each range, newest first, but for deleted and quiet ones; ranges without
-   * any are left out.
+   * Returns the newest messages of each range, newest first, excluding deleted and silent messages.
+   * Omits empty ranges.
    */
   public Map<Range, List<Message>> newest(List<Range> ranges, int limitEach) {
     Remote remote = database.remote();
@@ -132,7 +132,7 @@ public final class NoticeStore {
         });
   }
 
-  /** Those of the names that mean somebody in their rooms. */
+  /** Returns the given names that resolve to a member of their room. */
   public Set<Name> known(Set<Name> names) {
     List<Name> asked = List.copyOf(names);
     return database.autocommit(
@@ -147,7 +147,7 @@ public final class NoticeStore {
         });
   }
 
-  /** Who follows each thread, and up to which answer they have read it. */
+  /** Returns the followers of each thread and the last reply that each has read. */
   public Map<Discussion, Map<UserId, Long>> followers(Collection<Discussion> threads) {
     return database.autocommit(
         "read who follows " + threads.size() + " threads",
@@ -169,8 +169,8 @@ public final class NoticeStore {
   }
 
   /**
-   * Makes notices, or lets those that stand tell of newer messages too. All or nothing. What was
-   * put before changes nothing, until the {@link Follower} has moved on in its room.
+   * Atomically creates pending notifications, or extends existing ones to newer messages. Repeating
+   * a call has no effect until the {@link Follower} has advanced in the room.
    */
   public void put(List<Notice> notices) {
     if (notices.isEmpty()) {
@@ -193,8 +193,8 @@ public final class NoticeStore {
   }
 
   /**
-   * Makes notices for members whom edits of decided messages name, and who were not named before.
-   * All or nothing.
+   * Atomically creates pending notifications for members who are newly mentioned by edits of
+   * already processed messages.
    */
   public void putNamings(Collection<Edits> edits, Instant now) {
     if (edits.isEmpty()) {
@@ -214,7 +214,7 @@ public final class NoticeStore {
         });
   }
 
-  /** Takes notices that are due, those first that have waited longest. */
+  /** Leases due notifications, longest waiting first. */
   public List<Due> takeDue(Instant now, Instant until, int limit) {
     return database.transact(
         "take due notices",
@@ -240,8 +240,8 @@ public final class NoticeStore {
   }
 
   /**
-   * Everything about notices that are still the caller's. Left out is what nobody is to be told any
-   * more: the device or the member is gone, or wants to hear nothing.
+   * Loads the details of the notifications that the caller still holds. Omits obsolete ones, whose
+   * device or member no longer exists or has disabled notifications.
    */
   public List<Case> cases(Collection<Due> taken, Instant now) {
     return database.autocommit(
@@ -286,10 +286,10 @@ public final class NoticeStore {
   }
 
   /**
-   * How many messages of others that count as unread people have not read, by room: in those last
-   * active of the rooms that they want to hear all of, up to 100 in each.
+   * Counts each user's unread messages from other users, by room, up to 100 per room. Covers the
+   * most recently active rooms in which the user is notified of all messages.
    *
-   * @param notBefore older messages are no news
+   * @param notBefore older messages are not counted
    */
   public Map<UserId, Map<RoomId, Integer>> unread(
       Collection<UserId> users, Instant now, Instant notBefore) {
@@ -315,7 +315,7 @@ public final class NoticeStore {
         });
   }
 
-  /** Gives notices back, as far as they are still the caller's. */
+  /** Releases the leases that the caller still holds and records the results. */
   public void settle(Collection<Settled> notices, Instant now) {
     if (notices.isEmpty()) {
       return;
@@ -338,26 +338,29 @@ public final class NoticeStore {
   }
 
   /**
-   * What a message may call a member of its room.
+   * A name that a message may use to mention a member of its room.
    *
-   * @param writer whose message it is: not everybody may name {@linkplain Mentions#ALL all} of many
-   * @param name in lower case
+   * @param writer the author; not every member may mention {@linkplain Mentions#ALL all} in a large
+   *     room
+   * @param name in lowercase
    */
   public record Name(RoomId roomId, UserId writer, String name) {}
 
   /**
-   * @param seq of the message that begins it
+   * A thread.
+   *
+   * @param seq the sequence number of its first message
    */
   public record Discussion(RoomId roomId, long seq) {}
 
   /**
-   * Changes of a room's messages after one {@code rev}, up to another.
+   * The changes of a room's messages after one {@code rev}, up to and including another.
    *
-   * @param decidedSeq up to which message it is decided who hears of it
+   * @param decidedSeq the last message whose recipients have been determined
    */
   public record Edits(RoomId roomId, long decidedSeq, long afterRev, long toRev) {}
 
-  /** Messages after one {@code seq}, up to another. */
+  /** The messages after one {@code seq}, up to and including another. */
   public record Range(RoomId roomId, long afterSeq, long toSeq) {}
 
   /** A member's device. */
@@ -365,33 +368,38 @@ public final class NoticeStore {
       RoomId roomId, UserId userId, DeviceId deviceId, PushKind kind, Member member) {}
 
   /**
-   * What decides whether a message is worth telling somebody.
+   * The member's state that determines whether a message causes a notification.
    *
-   * @param name the user's name in lower case, by which messages mention people
-   * @param readSeq how far the user has read; what was marked unread since is no news
-   * @param level in a direct room never {@link Notify#MENTIONS}: all of it is addressed
+   * @param name the lowercase username, as used in mentions
+   * @param readSeq the user's read position; messages marked unread later cause no notification
+   * @param level never {@link Notify#MENTIONS} in a direct room, where every message addresses the
+   *     user
    */
   public record Member(String name, Notify level, long readSeq, Instant joinedAt) {}
 
   /**
-   * @param newestSeq the newest message worth telling
-   * @param since when the oldest one was accepted
+   * A pending notification.
+   *
+   * @param newestSeq the newest message to notify of
+   * @param since when the oldest such message was accepted
    */
   public record Notice(
       RoomId roomId, UserId userId, DeviceId deviceId, long newestSeq, Instant since) {}
 
   /**
-   * A notice that was taken.
+   * A leased notification.
    *
-   * @param until when others may take it; together with the rest it says whose it is
+   * @param until when the lease expires; together with the other fields it identifies the lease
    */
   public record Due(
       RoomId roomId, UserId userId, DeviceId deviceId, PushKind kind, Instant until) {}
 
   /**
-   * @param roomName null for a direct room and a group without name
-   * @param attempts how often a service did not take it
-   * @param namedSeq a message that names the user since it was edited; null for none
+   * The data needed to send a notification.
+   *
+   * @param roomName null for a direct room or an unnamed group
+   * @param attempts the number of failed attempts at the push service
+   * @param namedSeq a message in which an edit added a mention of the user; null for none
    */
   public record Case(
       Due due,
@@ -406,10 +414,13 @@ public final class NoticeStore {
       @Nullable Long namedSeq) {}
 
   /**
-   * @param toldSeq up to which message nothing more is to be said: 0 when nothing was said, {@link
-   *     #ALL} for whatever there is
-   * @param dueAt when to look at it again
-   * @param attempts how often a service did not take it; {@link #AS_BEFORE} when none was asked
+   * The result of processing a notification.
+   *
+   * @param toldSeq the last message that needs no further notification: 0 if nothing was sent,
+   *     {@link #ALL} for all messages
+   * @param dueAt when to process it again
+   * @param attempts the number of failed attempts at the push service; {@link #AS_BEFORE} if no
+   *     attempt was made
    */
   public record Settled(Due due, long toldSeq, Instant dueAt, int attempts) {
 

@@ -19,12 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** What notifications need of messages, where there is a remote store. */
+/** Reads the messages that notifications need if there is an external store. */
 public final class RemoteNotices {
 
   private static final Sql ROOMS = Sql.of("remote", "unread_rooms");
 
-  /** Of each room; more are not counted. */
+  /** The maximum number of unread messages that are counted per room. */
   private static final int COUNTED = 100;
 
   private final PostgresDatabase database;
@@ -35,7 +35,7 @@ public final class RemoteNotices {
     this.rows = rows;
   }
 
-  /** The newest of each range, newest first, but for deleted and quiet ones. */
+  /** Returns the newest messages of each range, newest first, excluding deleted and silent ones. */
   Map<Range, List<Message>> newest(List<Range> ranges, int limitEach) {
     List<Asked> asked =
         ranges.stream()
@@ -54,7 +54,9 @@ public final class RemoteNotices {
   }
 
   /**
-   * @param news older messages are none
+   * A user's unread range in a room.
+   *
+   * @param news older messages are not counted
    */
   private record Unread(UserId user, Asked part, Instant news) {
 
@@ -63,7 +65,7 @@ public final class RemoteNotices {
     }
   }
 
-  /** How many messages of others people have not read. */
+  /** Counts each user's unread messages from other users. */
   Map<UserId, Map<RoomId, Integer>> unread(
       Collection<UserId> users, Instant now, Instant notBefore) {
     List<Unread> rooms =

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Days as people write them. */
+/** Parses the dates in search filters, in numeric, English and Japanese forms. */
 final class Days {
 
   private static final Pattern WITH_YEAR =
@@ -41,8 +41,8 @@ final class Days {
   private Days() {}
 
   /**
-   * The day that somebody means, if it is one. Without a year it is the last such day; a month
-   * alone means its first.
+   * Returns the date, or empty if the text is not a date. A date without a year is its most recent
+   * occurrence. A year and month without a day is the first day of that month.
    */
   static Optional<LocalDate> read(String text, LocalDate today) {
     String day = FoldedText.of(text).text().strip();
@@ -68,7 +68,9 @@ final class Days {
     }
   }
 
-  /** The 29th of February is years ago, most of the time. */
+  /**
+   * Returns the latest occurrence up to today. Searches several years back because of February 29.
+   */
   private static LocalDate last(int month, int day, LocalDate today) {
     for (int year = today.getYear(); year > today.getYear() - 9; year--) {
       if (day <= LocalDate.of(year, month, 1).lengthOfMonth()) {
@@ -78,7 +80,7 @@ final class Days {
         }
       }
     }
-    return LocalDate.of(today.getYear(), month, day); // no such day: said by the exception
+    return LocalDate.of(today.getYear(), month, day); // invalid date: throws DateTimeException
   }
 
   private static int number(Matcher matcher, int group) {

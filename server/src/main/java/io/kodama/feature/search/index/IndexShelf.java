@@ -4,24 +4,25 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Where the indexes of this server stand: the one that answers, and at times a new edition that is
- * made to take its place. One thread; blocks.
+ * The storage of this server's search indexes: the active generation and, during a rebuild, the
+ * generation that will replace it. Not thread-safe; calls block.
  */
 public interface IndexShelf {
 
   /**
-   * Returns the existing editions, oldest first. Editions in the format of an earlier release have
-   * negative numbers: they can be read and written, but some queries miss their older messages.
+   * Returns the existing generations, oldest first. Generations in the format of an earlier release
+   * have negative numbers: they can be read and written, but some queries miss their older
+   * messages.
    */
   List<Long> editions() throws IOException;
 
   /**
-   * Opens an edition, or begins it.
+   * Opens a generation, creating it if necessary.
    *
-   * @throws IOException when the folder cannot be used, or another process uses it
+   * @throws IOException if the directory is unusable or in use by another process
    */
   SearchIndex open(long edition) throws IOException;
 
-  /** Removes an edition that is closed. */
+  /** Deletes a generation, which must be closed. */
   void remove(long edition) throws IOException;
 }

@@ -4,10 +4,13 @@ import java.lang.Character.UnicodeScript;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** How letters stand together: some scripts put blanks between words, others do not. */
+/**
+ * Classifies characters for tokenization. Some scripts separate words with spaces and others do
+ * not.
+ */
 final class Letters {
 
-  /** Those in which a word is looked for anywhere in the line. */
+  /** Scripts in which a search term matches at any offset. */
   private static final Set<UnicodeScript> WITHOUT_BLANKS =
       EnumSet.of(
           UnicodeScript.HAN,
@@ -20,12 +23,12 @@ final class Letters {
           UnicodeScript.KHMER,
           UnicodeScript.MYANMAR);
 
-  /** Signs that are part of names: C++, C#, 100%. */
+  /** Punctuation that is part of terms such as C++, C# and 100%. */
   private static final String MEANT = "+#%&";
 
   private Letters() {}
 
-  /** Whether it is looked for wherever it stands: kanji, kana, emoji and the like. */
+  /** Returns whether the character matches at any offset, as kanji, kana and emoji do. */
   static boolean isClose(int c) {
     if (c < 0x80) {
       return MEANT.indexOf(c) >= 0;
@@ -39,7 +42,10 @@ final class Letters {
     };
   }
 
-  /** Whether it is part of a word that ends at the next blank or sign. */
+  /**
+   * Returns whether the character belongs to a word that ends at the next space or punctuation
+   * mark.
+   */
   static boolean isOfWord(int c) {
     return (Character.isLetterOrDigit(c) || isMark(c)) && !isClose(c);
   }
@@ -49,7 +55,9 @@ final class Letters {
     return offset > 0 && isOfWord(text.codePointBefore(offset));
   }
 
-  /** Whether anybody looks for it: blanks, brackets and full stops only part what is meant. */
+  /**
+   * Returns whether the character is searchable. Spaces, brackets and periods are only separators.
+   */
   static boolean isMeant(int c) {
     // Folding turns ½, ² and Ⅳ into digits and letters.
     int type = Character.getType(c);

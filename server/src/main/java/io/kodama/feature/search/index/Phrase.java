@@ -28,7 +28,7 @@ public record Phrase(String text, Mode mode) {
     this(text, quoted ? Mode.QUOTED : Mode.WORD);
   }
 
-  /** A text that phrases are looked for in, folded once. Not thread-safe. */
+  /** A text to match phrases against, with its folded forms cached. Not thread-safe. */
   public static final class Said {
 
     private final String original;
@@ -56,7 +56,7 @@ public record Phrase(String text, Mode mode) {
     }
   }
 
-  /** Returns its matches in a text, in ascending order. */
+  /** Returns the matches of this phrase in a text, in ascending order. */
   public List<Span> in(Said said) {
     FoldedText whole = mode == Mode.WORD ? said.folded : said.literal();
     String wanted =

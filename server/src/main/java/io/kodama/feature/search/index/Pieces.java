@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Splits a text into what the index stores, folded and in order: words, and runs of letters of
+ * Splits a text into folded segments for indexing, in order: words, and runs of characters in
  * scripts without spaces. Thread-safe.
  */
 public final class Pieces {
@@ -13,10 +13,10 @@ public final class Pieces {
   private Pieces() {}
 
   /**
-   * A word, or a run of letters of a script without spaces.
+   * A word, or a run of characters in a script without spaces.
    *
    * @param isClose whether it is such a run, which matches at any offset
-   * @param followsOperator whether the punctuation before it would be an exclusion or a filter in a
+   * @param followsOperator whether the preceding punctuation would be an exclusion or a filter in a
    *     query, as in {@code rm -rf} or {@code from:ann}
    * @param parts the offsets in {@code text} at which the later parts of an identifier start
    */

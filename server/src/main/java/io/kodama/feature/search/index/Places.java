@@ -10,14 +10,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far an index is in each room: up to which message, and up to which change of messages. One
- * thread.
+ * The indexing progress of each room: the last indexed message and the last indexed change. Not
+ * thread-safe.
  */
 public final class Places {
 
   private static final int BYTES = 3 * Long.BYTES;
 
-  /** Up to where everything is in the index. */
+  /** The position up to which a room is fully indexed. */
   public record Place(long seq, long rev) {}
 
   private final Map<RoomId, Place> rooms = new HashMap<>();
@@ -38,7 +38,7 @@ public final class Places {
     return new HashSet<>(rooms.keySet());
   }
 
-  /** As text, for those who keep it. */
+  /** Encodes the checkpoints as text for storage. */
   public String write() {
     ByteBuffer bytes = ByteBuffer.allocate(rooms.size() * BYTES);
     rooms.forEach(
@@ -47,7 +47,9 @@ public final class Places {
   }
 
   /**
-   * @param text of {@link #write}; empty: no room
+   * Decodes checkpoints.
+   *
+   * @param text the result of {@link #write}; empty for no rooms
    */
   public static Places read(String text) {
     Places places = new Places();

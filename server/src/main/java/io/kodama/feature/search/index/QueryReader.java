@@ -38,7 +38,9 @@ public final class QueryReader {
   }
 
   /**
-   * @param zone in which days begin and end
+   * Parses a query.
+   *
+   * @param zone the time zone for date filters
    */
   public static SearchQuery read(String text, ZoneId zone, Instant now) {
     return new QueryReader(text, zone, now).read();
@@ -84,7 +86,10 @@ public final class QueryReader {
     return at < text.length();
   }
 
-  /** A minus excludes what follows it, unless it stands alone or starts an option: --force. */
+  /**
+   * Consumes a minus that negates the next term. A lone minus and an option such as --force do not
+   * negate.
+   */
   private boolean takeMinus() {
     boolean is =
         isMinus(text.charAt(at))
@@ -107,7 +112,7 @@ public final class QueryReader {
     return content;
   }
 
-  /** Up to the next blank, or to a quote that begins a phrase of its own. */
+  /** Reads up to the next space or opening quote. */
   private String word() {
     int start = at;
     while (at < text.length() && !isBlank(text.charAt(at)) && !isQuote(text.charAt(at))) {
@@ -166,7 +171,7 @@ public final class QueryReader {
     };
   }
 
-  /** Without brackets, commas and the like at its ends. */
+  /** Strips brackets, commas and other separators from both ends. */
   private static String meant(String phrase) {
     int start = 0;
     int end = phrase.length();
@@ -180,7 +185,8 @@ public final class QueryReader {
   }
 
   /**
-   * Sound marks of half width, and what selects the look of an emoji, belong to what they follow.
+   * Half-width voiced sound marks and the emoji variation selector belong to the preceding
+   * character.
    */
   private static boolean isEnd(int c) {
     return Letters.isMeant(c) || c == 0xFF9E || c == 0xFF9F || c == 0xFE0F;

@@ -14,25 +14,26 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where words are, in this server's own index. It may be behind the store and still hold what was
- * changed or deleted since: whoever asks looks at the messages themselves.
+ * This server's local full-text index. It may lag behind the store and contain messages that have
+ * since been edited or deleted, so callers must verify hits against the stored messages.
  *
- * <p>One thread writes; any thread asks. Both block on the disk.
+ * <p>One thread writes; any thread may search. Both block on disk I/O.
  */
 public interface SearchIndex extends AutoCloseable {
 
-  /** Where a message stands that may be meant. */
+  /** The position of a candidate message. */
   record Hit(RoomId roomId, long seq, MessageId messageId) {}
 
   /**
-   * Which messages are looked for.
+   * The criteria of a search.
    *
-   * @param rooms in which of them alone
-   * @param without what they must not say; those that say it are left out as far as it is known
-   * @param from who wrote them, one of these; null: anybody
-   * @param notFrom who did not
-   * @param start null: from the beginning
-   * @param end null: to the end
+   * @param rooms the rooms to search
+   * @param without phrases that must not occur; the index excludes such messages where it can be
+   *     certain
+   * @param from the allowed authors; null for all
+   * @param notFrom the excluded authors
+   * @param start the inclusive lower time bound; null for none
+   * @param end the exclusive upper time bound; null for none
    */
   record Selection(
       Set<RoomId> rooms,
@@ -61,41 +62,47 @@ public interface SearchIndex extends AutoCloseable {
   /**
    * Returns the candidates for any of the selections, newest first.
    *
-   * @param before only older ones
+   * @param before the exclusive upper bound for message IDs
    */
   List<Hit> newest(List<Selection> selections, MessageId before, int limit) throws IOException;
 
   /**
-   * The best of the newest, best first: what stands as a word of its own, and what is rare, comes
-   * before what is common, and new before old.
+   * Returns the most relevant of the newest candidates, best first. Whole words and rare terms rank
+   * above common terms, and new messages above old ones.
    *
-   * @param upTo no newer ones, so that pages of one search go together
-   * @param skip how many were on the pages before
+   * @param upTo the newest message ID to consider, which keeps the pages of a search consistent
+   * @param skip the number of hits on earlier pages
    */
   List<Hit> best(List<Selection> selections, MessageId upTo, int skip, int limit)
       throws IOException;
 
-  /** Adds messages that it has not. */
+  /** Adds messages that are not indexed yet. */
   void add(Collection<Message> messages) throws IOException;
 
-  /** Has messages that changed as they are now; deleted ones no more. */
+  /** Reindexes changed messages and removes deleted ones. */
   void replace(Collection<Message> messages) throws IOException;
 
-  /** Forgets all of a room. */
+  /** Removes all messages of a room. */
   void forget(RoomId room) throws IOException;
 
-  /** How far each room is in it, as written with the last {@link #commit}. */
+  /** Returns the checkpoints that were stored by the last {@link #commit}. */
   Places places() throws IOException;
 
-  /** Keeps what was written, together with how far that is: both survive a crash, or neither. */
+  /**
+   * Commits the pending writes and their checkpoints atomically: both survive a crash, or neither
+   * does.
+   */
   void commit(Places places) throws IOException;
 
-  /** False once a write has failed, as on a full disk: then it is to be closed and opened anew. */
+  /**
+   * Returns false after a write has failed, for example on a full disk. The index must then be
+   * closed and reopened.
+   */
   boolean isOpen();
 
   long messages();
 
-  /** What it takes on the disk. */
+  /** Returns the size on disk. */
   long bytes();
 
   @Override

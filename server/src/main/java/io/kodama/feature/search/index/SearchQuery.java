@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 
 /**
  * A parsed query. A message matches if it satisfies all phrases, exclusions and filters, or if it
- * matches one of the verbatim readings.
+ * matches one of the verbatim interpretations.
  *
- * @param phrases what the message must contain
- * @param without what it must not contain
- * @param verbatim readings of the query as pasted text, in which {@code -}, quotes and {@code
- *     name:} are ordinary characters
+ * @param phrases the phrases that the message must contain
+ * @param without the phrases that it must not contain
+ * @param verbatim interpretations of the query as pasted text, in which {@code -}, quotes and
+ *     {@code name:} are ordinary characters
  */
 public record SearchQuery(
     List<Phrase> phrases, List<Phrase> without, List<Filter> filters, List<SearchQuery> verbatim) {
@@ -27,41 +27,43 @@ public record SearchQuery(
     verbatim = List.copyOf(verbatim);
   }
 
-  /** Returns this query, followed by its verbatim readings. */
+  /** Returns this query, followed by its verbatim interpretations. */
   public List<SearchQuery> readings() {
     return Stream.concat(Stream.of(this), verbatim.stream()).toList();
   }
 
-  /** Whether there is nothing to look for. */
+  /** Returns whether the query has no phrases, exclusions or filters. */
   public boolean isEmpty() {
     return phrases.isEmpty() && without.isEmpty() && filters.isEmpty();
   }
 
   /**
-   * @param wanted false: it must not be true
+   * A condition or its negation.
+   *
+   * @param wanted false if the condition must not hold
    */
   public record Filter(Condition condition, boolean wanted) {}
 
-  /** What may be true of a message besides its words. */
+  /** A condition on a message other than its text. */
   public sealed interface Condition {
 
-    /** Somebody of this name wrote it. */
+    /** The author has this name. */
     record From(String name) implements Condition {}
 
-    /** It stands in a room of this name. */
+    /** The message is in a room with this name. */
     record In(String name) implements Condition {}
 
-    /** It was written before this moment. */
+    /** The message was sent before this time. */
     record Before(Instant end) implements Condition {}
 
-    /** It was written at this moment or later. */
+    /** The message was sent at or after this time. */
     record After(Instant start) implements Condition {}
 
-    /** It has something of this kind. */
+    /** The message has content of this kind. */
     record Has(Kind kind) implements Condition {}
   }
 
-  /** What a message may have. */
+  /** The kinds of content that the {@code has:} filter supports. */
   public enum Kind {
     FILE,
     IMAGE,
@@ -69,7 +71,7 @@ public record SearchQuery(
 
     private static final Pattern URL = Pattern.compile("(?i)\\bhttps?://[^\\s/]");
 
-    /** Returns what a message has. */
+    /** Returns the kinds of content in a message. */
     public static Set<Kind> of(Message message) {
       Set<Kind> kinds = EnumSet.noneOf(Kind.class);
       if (!message.files().isEmpty()) {

@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a query as pasted text, so that {@code tar -xzf seeds.tgz} finds the message that contains
- * it. Filters before and after the text still apply. Because the text itself may start or end with
- * something that looks like a filter, a query has up to nine such readings.
+ * Interprets a query as pasted text, so that {@code tar -xzf seeds.tgz} finds the message that
+ * contains it. Filters before and after the text still apply. Because the text itself may start or
+ * end with something that looks like a filter, a query has up to nine such interpretations.
  */
 final class VerbatimReadings {
 
@@ -25,7 +25,7 @@ final class VerbatimReadings {
 
   private VerbatimReadings() {}
 
-  /** Returns the readings that can match a message which the parsed query does not match. */
+  /** Returns the interpretations that can match a message which the parsed query does not match. */
   static List<SearchQuery> of(String query, List<Part> parts) {
     List<SearchQuery> readings = new ArrayList<>();
     for (int first : filterCounts(parts)) {
@@ -50,7 +50,9 @@ final class VerbatimReadings {
     return readings;
   }
 
-  /** How many leading filters may lie outside the text: none, all but one, or all. */
+  /**
+   * Returns the possible numbers of leading filters outside the text: none, all but one, or all.
+   */
   private static int[] filterCounts(List<Part> parts) {
     int all = (int) parts.stream().takeWhile(part -> part.filter() != null).count();
     return IntStream.of(0, Math.max(0, all - 1), all).distinct().toArray();

@@ -1,7 +1,7 @@
 /**
- * Finding messages. What somebody types becomes a {@link io.kodama.search.SearchQuery} once; an
- * {@link io.kodama.search.SearchIndex} answers which messages may be meant, and {@link
- * io.kodama.search.Phrase} decides with the text that is there now.
+ * Message search. User input is parsed once into a {@link io.kodama.search.SearchQuery}. A {@link
+ * io.kodama.search.SearchIndex} returns candidate messages, and {@link io.kodama.search.Phrase}
+ * verifies them against their current text.
  */
 @NullMarked
 package io.kodama.feature.search.index;

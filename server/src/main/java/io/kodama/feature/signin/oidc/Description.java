@@ -16,9 +16,9 @@ import java.util.Set;
 import net.minidev.json.JSONObject;
 
 /**
- * What a provider says of itself: where people sign in, and with which keys it signs. Keys are
- * fetched when they are needed, kept for minutes, and fetched again at once for a token of a new
- * one. Thread-safe.
+ * An identity provider's discovery document: its endpoints and signing keys. Keys are fetched on
+ * demand, cached for minutes, and refetched immediately for a token with an unknown key.
+ * Thread-safe.
  */
 record Description(
     OIDCProviderMetadata metadata, Issuers issuers, JWSKeySelector<SecurityContext> keys) {
@@ -26,7 +26,7 @@ record Description(
   private static final String PATH = "/.well-known/openid-configuration";
 
   /**
-   * @throws IOException when it cannot be had, or is another provider's
+   * @throws IOException if the document is unavailable or belongs to another provider
    */
   static Description read(String issuer, ProviderHttp http) throws IOException {
     String address = (issuer.endsWith("/") ? issuer.substring(0, issuer.length() - 1) : issuer);
@@ -38,7 +38,8 @@ record Description(
           Issuers.of(issuer, stated)
               .orElseThrow(
                   () -> new IOException("%s calls itself %s".formatted(address + PATH, stated)));
-      said.put("issuer", issuer); // Microsoft's has a placeholder, which is no address.
+      said.put(
+          "issuer", issuer); // Microsoft's issuer contains a placeholder and is not a valid URI.
       OIDCProviderMetadata metadata = OIDCProviderMetadata.parse(said);
       if (metadata.getAuthorizationEndpointURI() == null
           || metadata.getTokenEndpointURI() == null

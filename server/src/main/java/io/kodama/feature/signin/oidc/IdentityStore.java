@@ -21,12 +21,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accounts at companies' providers that open accounts here. Issuer and subject together say whose
- * one is, for ever; names and addresses there can change hands.
+ * The external identities that are linked to accounts for single sign-on. Issuer and subject
+ * identify an identity permanently; names and email addresses at the identity provider can be
+ * reassigned.
  */
 public final class IdentityStore {
 
-  /** Most that one user can have. */
+  /** The maximum number of identities per user. */
   public static final int MOST = 20;
 
   private static final Sql FIND = Sql.of("identities", "find_identity");
@@ -68,7 +69,7 @@ public final class IdentityStore {
     }
   }
 
-  /** Whether it is the user's now. */
+  /** Inserts an identity. Returns whether it was newly linked to the user. */
   public static boolean insert(
       Connection connection, UserId user, NewIdentity identity, Instant now) throws SQLException {
     try (Query statement = INSERT.on(connection)) {
@@ -93,7 +94,7 @@ public final class IdentityStore {
     return true;
   }
 
-  /** Has an account there open a user's here from now on. */
+  /** Links an external identity to a user's account. */
   public Linked link(UserId user, NewIdentity identity, Actor by, Instant now) {
     return database.transact(
         "link an identity",
@@ -116,8 +117,8 @@ public final class IdentityStore {
   }
 
   /**
-   * The account that an administrator has meant for somebody who comes from a provider; it is
-   * linked, and nobody else is expected for it any more.
+   * Links an identity to the account that an administrator has prepared for it, and deletes the
+   * account's pending links.
    */
   public Optional<Link> meet(NewIdentity identity, Actor by, Instant now) {
     return database.transact(
@@ -139,7 +140,10 @@ public final class IdentityStore {
         });
   }
 
-  /** Has the first who comes with that address or subject open a user's account. */
+  /**
+   * Adds a pending link: the first identity that signs in with this email address or subject is
+   * linked to the user.
+   */
   public Linked expect(UserId user, Expected expected, Actor by, Instant now) {
     return database.transact(
         "expect an identity",
@@ -175,7 +179,7 @@ public final class IdentityStore {
         });
   }
 
-  /** Who is expected for a user, the oldest first. */
+  /** Returns a user's pending links, oldest first. */
   public List<Expected> expectedFor(UserId user) {
     return database.autocommit(
         "list expected identities", connection -> expectedFor(connection, user));
@@ -196,7 +200,7 @@ public final class IdentityStore {
     }
   }
 
-  /** Those of a user, the oldest first. */
+  /** Returns a user's identities, oldest first. */
   public List<Identity> of(UserId user) {
     return database.autocommit("list identities", connection -> of(connection, user));
   }
@@ -215,7 +219,7 @@ public final class IdentityStore {
     }
   }
 
-  /** Has it open the account no more; also one that is only expected. */
+  /** Unlinks an identity or deletes a pending link. */
   public Unlinked unlink(UserId user, long id, Actor by, Instant now) {
     return database.transact(
         "unlink an identity",
@@ -252,10 +256,10 @@ public final class IdentityStore {
   }
 
   /**
-   * Notes that somebody signed in.
+   * Records a sign-in.
    *
-   * @param label what the person is called there now
-   * @param given what groups there have led to so far
+   * @param label the user's current name at the identity provider
+   * @param given the grants that the provider's groups have caused so far
    */
   public void used(long id, String label, Given given, Instant now) {
     database.autocommit(
@@ -273,9 +277,11 @@ public final class IdentityStore {
   }
 
   /**
-   * @param provider its word in the settings
-   * @param label what the person is called there, for them to know it again
-   * @param email a verified address, kept for a new user; null for none
+   * An identity to link.
+   *
+   * @param provider the provider's key in the settings
+   * @param label the user's name at the provider, shown so that the user can recognize the identity
+   * @param email a verified address, stored for a new user; null for none
    */
   public record NewIdentity(
       long id,
@@ -286,9 +292,10 @@ public final class IdentityStore {
       @Nullable String email) {}
 
   /**
-   * Somebody at a provider who has not come yet, known by either of two things.
+   * A pending link to an identity that has not signed in yet, identified by subject or email
+   * address.
    *
-   * @param provider its word in the settings
+   * @param provider the provider's key in the settings
    */
   public record Expected(
       long id,
@@ -297,13 +304,14 @@ public final class IdentityStore {
       @Nullable String email,
       Instant createdAt) {}
 
-  /** Whom an account there opens. */
+  /** The account that an identity is linked to. */
   public record Link(long id, User user, Given given) {}
 
   /**
-   * What groups at a provider have led to: only that is taken back when somebody leaves one.
+   * The grants that result from groups at the identity provider. Only these are revoked when a user
+   * leaves a group.
    *
-   * @param admin whether one made the user administrator
+   * @param admin whether a group made the user an administrator
    */
   public record Given(List<RoomId> rooms, boolean admin) {
 
@@ -311,26 +319,28 @@ public final class IdentityStore {
   }
 
   /**
-   * @param lastUsedAt null for never
+   * A linked identity.
+   *
+   * @param lastUsedAt null if never used
    */
   public record Identity(
       long id, String provider, String label, Instant createdAt, @Nullable Instant lastUsedAt) {}
 
-  /** What came of {@link #link}. */
+  /** The result of {@link #link}. */
   public enum Linked {
-    /** It opens the user's account; perhaps it did before. */
+    /** The identity is linked to the user, possibly from before. */
     DONE,
-    /** It opens somebody else's. */
+    /** The identity is linked to another user. */
     TAKEN,
-    /** The user has {@link #MOST}. */
+    /** The user already has {@link #MOST} identities. */
     TOO_MANY
   }
 
-  /** What came of {@link #unlink}. */
+  /** The result of {@link #unlink}. */
   public enum Unlinked {
     DONE,
     UNKNOWN,
-    /** The user could not sign in any more. */
+    /** It is the user's only sign-in method. */
     ONLY_WAY
   }
 }

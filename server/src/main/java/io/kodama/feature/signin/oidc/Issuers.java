@@ -4,18 +4,18 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Whom the tokens of a provider may name as their issuer. It is what the provider's description
- * says, which in turn is what the settings say (OpenID Connect Discovery 1.0, 4.3), but for two
- * that everybody uses:
+ * Determines the issuer that a provider's tokens must name. It normally equals the issuer in the
+ * discovery document, which must equal the configured one (OpenID Connect Discovery 1.0, 4.3). Two
+ * widely used providers deviate:
  *
  * <ul>
- *   <li>Google's tokens may leave out {@code https://};
- *   <li>Microsoft Entra ID describes many tenants at one address: there the description says {@code
- *       {tenantid}} or the tenant's id where the settings have {@code common}, {@code
- *       organizations} or a domain, and each token names its own tenant.
+ *   <li>Google's tokens may omit {@code https://}.
+ *   <li>Microsoft Entra ID serves many tenants at one URL. Its document has {@code {tenantid}} or
+ *       the tenant id where the settings have {@code common}, {@code organizations} or a domain,
+ *       and each token names its own tenant.
  * </ul>
  *
- * @param stated by the provider's description
+ * @param stated the issuer in the discovery document
  */
 record Issuers(String stated) {
 
@@ -25,7 +25,7 @@ record Issuers(String stated) {
       Pattern.compile("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}");
   private static final Pattern OF_TENANT = Pattern.compile("(https?://[^/]+/)([^/]+)(/v2\\.0)");
 
-  /** Nothing when the description is not that of the configured provider. */
+  /** Returns empty if the discovery document does not belong to the configured provider. */
   static Optional<Issuers> of(String configured, String stated) {
     return withoutSlash(configured).equals(withoutSlash(stated)) || isOfTenant(configured, stated)
         ? Optional.of(new Issuers(stated))
@@ -46,10 +46,10 @@ record Issuers(String stated) {
   }
 
   /**
-   * Whom a token must name.
+   * Returns the issuer that a token must name.
    *
-   * @param named by the token, unverified
-   * @param tenant likewise; empty where there is none
+   * @param named the token's unverified issuer
+   * @param tenant the token's unverified tenant, or an empty string
    */
   String expected(String named, String tenant) {
     if (isGoogle() && GOOGLE.endsWith("//" + named)) {
@@ -60,7 +60,7 @@ record Issuers(String stated) {
         : stated;
   }
 
-  /** The one name under which an issuer is kept. */
+  /** Returns the canonical form in which an issuer is stored. */
   String kept(String expected) {
     return isGoogle() ? GOOGLE : expected;
   }

@@ -43,17 +43,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One company's sign-in. Who goes there takes a ticket along that never leaves their browser but to
- * this server. What the provider gets to see (state, nonce, challenge) are hashes of it, so that
- * whoever catches the code on its way back can do nothing with it, and no page can slip somebody
- * the code of another. Thread-safe; blocks.
+ * The OpenID Connect client for one identity provider. The browser keeps a ticket that it sends
+ * only to this server. The state, nonce and PKCE challenge are hashes of that ticket, so an
+ * intercepted authorization code is useless and a code cannot be injected into another user's
+ * sign-in. Thread-safe and blocking.
  */
 public final class OpenIdProvider {
 
-  /** Servers' clocks differ; tokens are good for minutes. */
+  /** Allowed clock skew. ID tokens are valid for minutes. */
   private static final Duration SKEW = Duration.ofMinutes(2);
 
-  /** How long a description is believed; providers move their addresses rarely, and tell before. */
+  /**
+   * How long the discovery document is cached. Providers rarely change their endpoints, and
+   * announce it in advance.
+   */
   private static final Duration FRESH = Duration.ofHours(1);
 
   private static final Duration PAUSE = Duration.ofSeconds(3);
@@ -82,16 +85,16 @@ public final class OpenIdProvider {
     return config.id();
   }
 
-  /** What people know it by. */
+  /** Returns the provider's display name. */
   public String name() {
     return config.name();
   }
 
   /**
-   * Sends somebody there.
+   * Starts the authorization code flow.
    *
-   * @param returnTo where the provider sends them back to; it knows the address
-   * @throws IOException when the provider cannot be reached
+   * @param returnTo the redirect URI, which must be registered with the provider
+   * @throws IOException if the provider is unreachable
    */
   public Departure depart(String returnTo) throws IOException {
     Description provider = description();
@@ -114,7 +117,7 @@ public final class OpenIdProvider {
     return new CodeVerifier(Tickets.derived(ticket, "verifier"));
   }
 
-  /** Finds out who has come back from there. Never throws for what a caller sends. */
+  /** Completes the flow and identifies the user. Never throws for invalid input. */
   public Arrival arrive(Comeback comeback) {
     Map<String, Object> ticket = tickets.read(Purpose.PROVIDER, comeback.ticket()).orElse(Map.of());
     if (!config.id().equals(ticket.get(PROVIDER))
@@ -209,8 +212,9 @@ public final class OpenIdProvider {
   }
 
   /**
-   * As it was read last, when it cannot be read now. Of those who come while a provider is away one
-   * waits for it every few seconds, and the others hear so at once.
+   * Returns the discovery document, or the last cached one if it cannot be fetched. During an
+   * outage, one caller retries every few seconds and the others do not wait for a fetch of their
+   * own.
    */
   private Description description() throws IOException {
     lock.lock();
@@ -240,13 +244,13 @@ public final class OpenIdProvider {
   }
 
   /**
-   * The way there.
+   * The redirect to the provider.
    *
-   * @param ticket for the browser to keep and bring back
+   * @param ticket for the browser to keep and return
    */
   public record Departure(String url, String ticket) {
 
-    /** Without the ticket. */
+    /** Omits the ticket. */
     @Override
     public String toString() {
       return "Departure[" + url + "]";
@@ -254,33 +258,33 @@ public final class OpenIdProvider {
   }
 
   /**
-   * What a browser brings back.
+   * The parameters with which a browser returns.
    *
-   * @param issuer who the provider says it is, if it does
+   * @param issuer the issuer that the provider reported, or null
    */
   public record Comeback(String ticket, String state, String code, @Nullable String issuer) {
 
-    /** Without what is secret. */
+    /** Omits the secrets. */
     @Override
     public String toString() {
       return "Comeback[" + issuer + "]";
     }
   }
 
-  /** Who came back. */
+  /** The result of the callback. */
   public sealed interface Arrival {
     record Known(OutsideAccount account) implements Arrival {}
 
-    /** Somebody of whom the provider does not say that they belong to the company. */
+    /** The provider did not confirm that the user belongs to an allowed domain. */
     record Stranger() implements Arrival {}
 
     /**
-     * @param why for the log
+     * @param why the reason, for the log
      */
     record Refused(String why) implements Arrival {}
 
     /**
-     * @param why for the log
+     * @param why the reason, for the log
      */
     record Unreachable(String why) implements Arrival {}
   }

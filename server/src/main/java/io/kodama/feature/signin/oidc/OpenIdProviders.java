@@ -6,7 +6,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** Every company's sign-in that the settings name. Thread-safe. */
+/** The configured identity providers. Thread-safe. */
 public final class OpenIdProviders {
 
   private final List<OpenIdProvider> all;
@@ -17,7 +17,7 @@ public final class OpenIdProviders {
         configs.stream().map(config -> new OpenIdProvider(config, http, tickets, clock)).toList();
   }
 
-  /** In the order of their ids. */
+  /** Returns the providers, ordered by id. */
   public List<OpenIdProvider> all() {
     return all;
   }

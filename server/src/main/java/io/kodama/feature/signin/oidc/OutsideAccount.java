@@ -5,16 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who somebody is at a company's provider, as that says.
+ * A user's identity as asserted by an identity provider.
  *
- * @param provider its word in the settings
- * @param issuer with the subject, who it is for ever
- * @param label what the person is called there
- * @param username a suggestion for a new account here; may be none or somebody's
- * @param displayName likewise; may be empty
- * @param email only when the provider has verified it
- * @param groups what the person's groups there lead to; null when the provider does not say in
- *     which they are
+ * @param provider the provider's id in the settings
+ * @param issuer identifies the user permanently, together with the subject
+ * @param label the user's name at the provider
+ * @param username a suggestion for a new account, which may be invalid or taken
+ * @param displayName a suggestion, which may be empty
+ * @param email present only if the provider has verified it
+ * @param groups the access that the user's groups grant; null if the provider does not report
+ *     groups
  */
 public record OutsideAccount(
     String provider,
@@ -27,8 +27,8 @@ public record OutsideAccount(
     @Nullable Groups groups) {
 
   /**
-   * @param rooms that they lead into
-   * @param admin whether one makes administrators
+   * @param rooms the rooms that the groups grant
+   * @param admin whether a group grants the administrator role
    */
   public record Groups(List<RoomId> rooms, boolean admin) {}
 }

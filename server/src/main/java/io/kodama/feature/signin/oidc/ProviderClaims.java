@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what a provider says of a person, which each writes a little differently.
+ * Reads a user's claims, allowing for differences between providers.
  *
- * @param all of a verified token, and of what the provider told besides
+ * @param all the claims of a verified ID token, plus those from UserInfo
  */
 record ProviderClaims(Map<String, Object> all) {
 
@@ -27,7 +27,10 @@ record ProviderClaims(Map<String, Object> all) {
     return all.get(name) instanceof String text ? text.strip() : "";
   }
 
-  /** Their address, when the provider has seen that it is theirs; some say so in a text. */
+  /**
+   * Returns the email address if the provider has verified it. Some providers send the flag as a
+   * string.
+   */
   Optional<String> verifiedEmail() {
     Object verified = all.get("email_verified");
     return Boolean.TRUE.equals(verified) || "true".equals(verified)
@@ -36,10 +39,10 @@ record ProviderClaims(Map<String, Object> all) {
   }
 
   /**
-   * Whether they belong to one of the domains.
+   * Returns whether the user belongs to one of the domains.
    *
-   * @param google whose accounts may have any address: who really belongs to a company there is
-   *     told by {@code hd}
+   * @param google whether to use the {@code hd} claim, because a Google account can have any email
+   *     address
    */
   boolean isIn(List<String> domains, boolean google) {
     String domain =
@@ -49,17 +52,17 @@ record ProviderClaims(Map<String, Object> all) {
     return domains.isEmpty() || domains.contains(domain.toLowerCase(Locale.ROOT));
   }
 
-  /** Whether a claim is there, or is said to be to be had elsewhere. */
+  /** Returns whether a claim is present or is referenced as a distributed claim. */
   boolean has(String name) {
     return find(name) != null || isElsewhere(name);
   }
 
-  /** Microsoft names no groups for who is in more than two hundred. */
+  /** Microsoft omits the groups of a user who is in more than 200. */
   private boolean isElsewhere(String name) {
     return all.get("_claim_names") instanceof Map<?, ?> elsewhere && elsewhere.containsKey(name);
   }
 
-  /** By its name, or by a path with dots such as Keycloak's {@code realm_access.roles}. */
+  /** Finds a claim by name or by a dotted path, such as Keycloak's {@code realm_access.roles}. */
   private @Nullable Object find(String name) {
     Object whole = all.get(name);
     if (whole != null) {
@@ -72,7 +75,7 @@ record ProviderClaims(Map<String, Object> all) {
     return found;
   }
 
-  /** What their groups lead to; null when it is not known in which they are. */
+  /** Returns the access that the user's groups grant, or null if the groups are unknown. */
   private @Nullable Groups groups(ProviderConfig config) {
     if (isElsewhere(config.groupsClaim())) {
       return null;
@@ -116,7 +119,10 @@ record ProviderClaims(Map<String, Object> all) {
         groups(config));
   }
 
-  /** Such as {@code sakura} of {@code sakura@example.com}; empty when nothing like it is left. */
+  /**
+   * Suggests a username, such as {@code sakura} for {@code sakura@example.com}. Empty if no valid
+   * name remains.
+   */
   private static String username(String known) {
     String name = known.replaceFirst("@.*", "").replaceAll("[^\\p{L}\\p{M}\\p{N}._-]", "");
     return AccountRules.newUsername(name.replaceFirst("^[._-]+", "")).orElse("");

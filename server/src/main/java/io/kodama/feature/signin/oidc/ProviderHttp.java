@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Asks a provider, which gets some seconds for all of an answer, half a MiB for what it says, and
- * no chance to send us elsewhere. Thread-safe; blocks.
+ * The HTTP client for identity providers. It limits each response to a few seconds and 512 KiB, and
+ * does not follow redirects. Thread-safe and blocking.
  */
 final class ProviderHttp implements HTTPRequestSender, ResourceRetriever {
 

@@ -1,8 +1,8 @@
 /**
- * Signing in at a company's provider by OpenID Connect: the authorization code flow with PKCE. A
- * provider is asked for its addresses and keys when they are first needed, and again in time, so
- * that the server starts without it and its keys can change. Everything here waits for the
- * provider, some seconds at most, and belongs on virtual threads.
+ * Single sign-on with OpenID Connect, using the authorization code flow with PKCE. A provider's
+ * endpoints and keys are fetched on first use and refreshed periodically, so the server can start
+ * without the provider and its keys can rotate. All calls block on the provider for at most a few
+ * seconds and must run on virtual threads.
  */
 @NullMarked
 package io.kodama.feature.signin.oidc;

@@ -1,14 +1,14 @@
 package io.kodama.feature.signin.passkey;
 
 /**
- * What a browser needs to make a passkey, or to use one.
+ * The data that a browser needs to create or use a passkey.
  *
- * @param options JSON as browsers take it ({@code PublicKeyCredential.parse…OptionsFromJSON})
- * @param ticket to come back with
+ * @param options JSON for {@code PublicKeyCredential.parse…OptionsFromJSON}
+ * @param ticket to be returned with the credential
  */
 public record Ceremony(String options, String ticket) {
 
-  /** Without the ticket. */
+  /** Omits the ticket. */
   @Override
   public String toString() {
     return "Ceremony[" + options + "]";

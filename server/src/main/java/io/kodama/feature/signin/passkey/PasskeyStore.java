@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Passkeys: only what is public of them. */
+/** The public data of passkeys. */
 public final class PasskeyStore {
 
-  /** Most that one user can have. */
+  /** The maximum number of passkeys per user. */
   public static final int MOST = 20;
 
   private static final Sql INSERT = Sql.of("passkeys", "insert_passkey");
@@ -35,7 +35,9 @@ public final class PasskeyStore {
     this.database = database;
   }
 
-  /** Keeps a new one; false when it is known already, or the user has {@link #MOST}. */
+  /**
+   * Stores a new passkey. Returns false if it is already registered or the user has {@link #MOST}.
+   */
   public boolean add(UserId user, long id, Key key, String name, Actor by, Instant now) {
     return database.transact(
         "add a passkey",
@@ -52,7 +54,7 @@ public final class PasskeyStore {
         });
   }
 
-  /** False when it is known already. */
+  /** Inserts a passkey. Returns false if it is already registered. */
   public static boolean insert(Connection connection, UserId user, NewPasskey passkey, Instant now)
       throws SQLException {
     Key key = passkey.key();
@@ -86,7 +88,7 @@ public final class PasskeyStore {
         });
   }
 
-  /** Those of a user, the oldest first. */
+  /** Returns a user's passkeys, oldest first. */
   public List<Passkey> of(UserId user) {
     return database.autocommit("list passkeys", connection -> of(connection, user));
   }
@@ -126,7 +128,7 @@ public final class PasskeyStore {
         });
   }
 
-  /** Notes that somebody signed in with it. */
+  /** Records a sign-in with the passkey. */
   public void used(long id, long signCount, Instant now) {
     database.autocommit(
         "use a passkey",
@@ -141,23 +143,27 @@ public final class PasskeyStore {
   }
 
   /**
-   * @param credentialId by which authenticators know it, base64url
+   * A WebAuthn credential.
+   *
+   * @param credentialId the ID that authenticators use, base64url
    * @param data attested credential data (WebAuthn level 3, 6.5.1), base64url
    */
   public record Key(String credentialId, String data, long signCount, boolean backupEligible) {}
 
   /**
-   * One that is to be kept with a new account.
+   * A passkey to store with a new account.
    *
-   * @param name what made it
+   * @param name identifies what created it
    */
   public record NewPasskey(long id, Key key, String name) {}
 
   public record Known(long id, UserId userId, Key key) {}
 
   /**
-   * @param name what made it, for the person to know it again
-   * @param lastUsedAt null for never
+   * A passkey as its user sees it.
+   *
+   * @param name identifies what created it, so that the user can recognize it
+   * @param lastUsedAt null if never used
    */
   public record Passkey(
       long id, String credentialId, String name, Instant createdAt, @Nullable Instant lastUsedAt) {}

@@ -42,9 +42,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes and checks passkeys. The challenge is a hash of the ticket that the browser brings back, so
- * nothing is kept of who begins. Whoever made or bought the authenticator is not asked for: people
- * may use any. Thread-safe; blocks on the store.
+ * Registers and verifies passkeys. The challenge is a hash of the ticket that the browser returns,
+ * so no state is stored for unfinished ceremonies. No attestation is requested, so any
+ * authenticator is allowed. Thread-safe; blocks on the store.
  */
 public final class Passkeys {
 
@@ -55,7 +55,10 @@ public final class Passkeys {
   private static final String CHALLENGE = "challenge";
   private static final String REQUIRED = "required";
 
-  /** What authenticators sign with, the best first: every one knows one of the last two. */
+  /**
+   * The signature algorithms in order of preference. Every authenticator supports one of the last
+   * two.
+   */
   private static final List<COSEAlgorithmIdentifier> ALGORITHMS =
       List.of(
           COSEAlgorithmIdentifier.EdDSA,
@@ -79,10 +82,10 @@ public final class Passkeys {
   }
 
   /**
-   * What a browser makes a passkey by.
+   * Returns the options for adding a passkey to an account.
    *
-   * @param server as people reach it, such as {@code https://chat.example}
-   * @param team what the device calls it
+   * @param server the public origin, such as {@code https://chat.example}
+   * @param team the relying party name that the device shows
    */
   public Ceremony toMake(User user, String server, String team) {
     String ticket =
@@ -91,7 +94,7 @@ public final class Passkeys {
     return toMake(ticket, user.userId(), profile, store.of(user.userId()), server, team);
   }
 
-  /** The same for somebody who is to have an account with it. */
+  /** Returns the options for creating the passkey of a new account. */
   public Ceremony toBegin(AccountName profile, String server, String team) {
     UserId id = new UserId(ids.getAsLong());
     String ticket =
@@ -137,7 +140,7 @@ public final class Passkeys {
     return new Ceremony(json(options), ticket);
   }
 
-  /** What a browser uses one by, whosever it is. */
+  /** Returns the options for signing in with any user's passkey. */
   public Ceremony toUse(String server) {
     String ticket = tickets.issue(Purpose.PASSKEY, Map.of());
     Map<String, Object> options =
@@ -173,11 +176,11 @@ public final class Passkeys {
   }
 
   /**
-   * Keeps a new passkey of a user.
+   * Verifies and stores a user's new passkey.
    *
-   * @param credential JSON as browsers make it ({@code credential.toJSON()})
-   * @param name for the person to know it again
-   * @return false when it is none, or none that was asked for
+   * @param credential the JSON from {@code credential.toJSON()}
+   * @param name a label by which the user can recognize it
+   * @return false if the credential is invalid or does not match the ticket
    */
   public boolean add(
       UserId user, String server, String ticket, String credential, String name, Actor by) {
@@ -189,8 +192,8 @@ public final class Passkeys {
   }
 
   /**
-   * Who somebody is to be who has made a passkey for a new account. Nothing for what is none, was
-   * not asked for, or is somebody's already.
+   * Verifies the passkey for a new account. Returns empty if the credential is invalid, does not
+   * match the ticket, or is already registered.
    */
   public Optional<Newcomer> newcomer(String server, String ticket, String credential, String name) {
     Map<String, Object> claims = tickets.read(Purpose.FIRST_PASSKEY, ticket).orElse(Map.of());
@@ -209,10 +212,10 @@ public final class Passkeys {
                                 new NewPasskey(ids.getAsLong(), key, name))));
   }
 
-  /** Somebody without an account, and what they will sign in with. */
+  /** An account that is yet to be created, and its passkey. */
   public record Newcomer(UserId userId, AccountName profile, NewPasskey passkey) {}
 
-  /** What a browser has made by a ticket, which is used up by that. */
+  /** Verifies a new credential and consumes its ticket. */
   private Optional<PasskeyStore.Key> made(String server, String ticket, String credential) {
     if (!tickets.spend(ticket)) {
       return Optional.empty();
@@ -241,7 +244,9 @@ public final class Passkeys {
     }
   }
 
-  /** Whose passkey signed the challenge. Nothing for anything else; never throws for it. */
+  /**
+   * Returns the user whose passkey signed the challenge, or empty. Never throws for invalid input.
+   */
   public Optional<UserId> verify(String server, String ticket, String credential) {
     if (tickets.read(Purpose.PASSKEY, ticket).isEmpty() || !tickets.spend(ticket)) {
       return Optional.empty();
@@ -279,7 +284,7 @@ public final class Passkeys {
         null);
   }
 
-  /** Those of a user, the oldest first. */
+  /** Returns a user's passkeys, oldest first. */
   public List<Passkey> of(UserId user) {
     return store.of(user);
   }

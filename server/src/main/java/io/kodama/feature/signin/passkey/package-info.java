@@ -1,6 +1,6 @@
 /**
- * Passkeys (WebAuthn): a device or a password manager signs a challenge with a key that is good for
- * this server alone, after its person was recognised there. Nothing here reaches the network.
+ * Passkeys (WebAuthn). After verifying the user, a device or password manager signs a challenge
+ * with a key that is bound to this server. Nothing in this package uses the network.
  */
 @NullMarked
 package io.kodama.feature.signin.passkey;

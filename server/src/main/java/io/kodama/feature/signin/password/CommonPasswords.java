@@ -14,16 +14,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Passwords that guessing begins with, whoever chose them: a word of a list or the user's own name,
- * in any case; keys that lie in a row; a few characters again and again. There are no rules of
- * which characters a password must have, and a word with something of the user's own around it is
- * left to the user: rules make people write {@code Password1!} (OWASP ASVS 2.1.7, 2.1.9).
+ * Detects passwords that attackers try first: a listed word or the username in any letter case, a
+ * keyboard sequence, or a short repeated pattern. There are no composition rules, and a listed word
+ * with additions is allowed, because such rules lead to passwords like {@code Password1!} (OWASP
+ * ASVS 2.1.7, 2.1.9).
  */
 final class CommonPasswords {
 
   private static final Set<String> WORDS = words();
 
-  /** Ways over a keyboard and through the alphabet; each counts backwards too. */
+  /** Keyboard and alphabet sequences, each also reversed. */
   private static final List<String> ROWS =
       Stream.of(
               "01234567890123456789",
@@ -38,12 +38,12 @@ final class CommonPasswords {
           .flatMap(row -> Stream.of(row, new StringBuilder(row).reverse().toString()))
           .toList();
 
-  /** A few characters, and the same again until the end. */
+  /** A short pattern repeated to the end. */
   private static final Pattern AGAIN = Pattern.compile("(.{1,4}?)\\1+.{0,3}", Pattern.DOTALL);
 
   private CommonPasswords() {}
 
-  /** Whether a password is among the first that anybody would try for this user. */
+  /** Returns whether the password is too common for this user. */
   static boolean has(String password, String username) {
     String folded = Normalizer.normalize(password, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
     return WORDS.contains(folded)

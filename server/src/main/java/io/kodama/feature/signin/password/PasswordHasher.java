@@ -15,12 +15,13 @@ import org.bouncycastle.crypto.params.Argon2Parameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Argon2id (RFC 9106) with the OWASP parameters of 19 MiB, two passes and one lane. A hash is kept
- * in PHC string form, so that the parameters can be raised and old hashes still be checked.
+ * Hashes passwords with Argon2id (RFC 9106) and the OWASP parameters: 19 MiB, two passes and one
+ * lane. Hashes are stored in PHC string format, so that old ones remain verifiable if the
+ * parameters are raised.
  *
- * <p>Each hash in progress holds 19 MiB and a core, so only so many run at once; some others wait a
- * bounded time, the rest are told to come back: those who need no hash, because they have a token,
- * are not to stand behind them. Thread-safe; blocks; virtual threads only.
+ * <p>Each running hash uses 19 MiB and a core, so concurrency is limited. A bounded number of
+ * callers wait for a bounded time and the rest are rejected as busy, so that requests with a token
+ * are not delayed. Thread-safe and blocking; call only on virtual threads.
  */
 public final class PasswordHasher {
 
@@ -28,7 +29,7 @@ public final class PasswordHasher {
   public enum Verdict {
     MATCHES,
     DIFFERS,
-    /** Too many hashes were in progress; nothing is known about the password. */
+    /** Too many hashes were in progress, so the password was not checked. */
     BUSY
   }
 
@@ -49,8 +50,8 @@ public final class PasswordHasher {
   private final String nobodysHash;
 
   /**
-   * @param maxConcurrent how many hashes run at once, each with 19 MiB
-   * @param maxWait how long a call waits for its turn
+   * @param maxConcurrent the number of concurrent hashes, each of which uses 19 MiB
+   * @param maxWait how long a call waits for a slot
    */
   public PasswordHasher(int maxConcurrent, Duration maxWait) {
     this(maxConcurrent, maxWait, MEMORY_KIB);
@@ -66,7 +67,7 @@ public final class PasswordHasher {
     this.nobodysHash = encode("nobody");
   }
 
-  /** The hash to keep, or nothing when too many others were in progress for the whole wait. */
+  /** Returns the hash to store, or empty if no slot became free in time. */
   public Optional<String> hash(String password) {
     if (!enter()) {
       return Optional.empty();
@@ -79,8 +80,8 @@ public final class PasswordHasher {
   }
 
   /**
-   * Compares in constant time. With no stored hash it takes as long as with one and then differs,
-   * so that the time of an answer does not tell which user names exist.
+   * Compares in constant time. Without a stored hash it takes equally long and reports a mismatch,
+   * so that response times do not reveal which usernames exist.
    */
   public Verdict verify(String password, @Nullable String storedHash) {
     if (!enter()) {

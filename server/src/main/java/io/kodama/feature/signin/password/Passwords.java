@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses passwords and checks them, in the form of {@link OpaqueString}. Hashes that were made of
- * another form, as earlier versions did, are still good, and replaced when they are met.
- * Thread-safe; blocks; virtual threads only.
+ * Hashes new passwords and verifies existing ones, normalized by {@link OpaqueString}. Hashes of
+ * other forms, created by earlier versions, remain valid and are replaced at the next successful
+ * check. Thread-safe and blocking; call only on virtual threads.
  */
 public final class Passwords {
 
@@ -26,14 +26,14 @@ public final class Passwords {
     this.users = users;
   }
 
-  /** What came of {@link #choose}. */
+  /** The result of {@link #choose}. */
   public sealed interface Choice {
     record Chosen(String hash) implements Choice {}
 
-    /** It is among the first that anybody would try. */
+    /** The password is too common. */
     record Common() implements Choice {}
 
-    /** Too many passwords are being hashed at the moment. */
+    /** Too many passwords are being hashed. */
     record Busy() implements Choice {}
   }
 
@@ -46,9 +46,9 @@ public final class Passwords {
   }
 
   /**
-   * Whether this is the password. It takes as long for a name that nobody has.
+   * Verifies a password. Takes equally long for an unknown username.
    *
-   * @param credentials null when nobody has the name
+   * @param credentials null if the username is unknown
    */
   public Verdict check(String password, @Nullable Credentials credentials) {
     String stored = credentials == null ? null : credentials.passwordHash();
@@ -67,9 +67,9 @@ public final class Passwords {
   }
 
   /**
-   * What may have been hashed before there was one form: what was typed now, and the same with
-   * letters and marks apart, as some keyboards send it. For most passwords there is no other, and a
-   * wrong one costs no second hash.
+   * Returns the forms that may have been hashed before normalization was introduced: the raw input,
+   * and NFD as some keyboards send it. Most passwords have no other form, so a wrong one needs no
+   * second hash.
    */
   private static List<String> earlierForms(String password, String normal) {
     return Stream.of(password, Normalization.of(normal, Normalizer.Form.NFD))
@@ -78,7 +78,7 @@ public final class Passwords {
         .toList();
   }
 
-  /** Not now when too many others wait: the next sign-in does it as well. */
+  /** Skipped if the hasher is busy, because the next sign-in retries it. */
   private void storeAnew(Credentials credentials, String stored, String normal) {
     Optional<String> hash = hasher.hash(normal);
     hash.ifPresent(anew -> users.replaceHash(credentials.user().userId(), stored, anew));

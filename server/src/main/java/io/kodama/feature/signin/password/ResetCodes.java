@@ -9,8 +9,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * Makes codes with which people who forgot their password choose another. Each is good once, for a
- * day. Thread-safe; blocks.
+ * Creates password reset codes. Each is valid for one use within a day. Thread-safe and blocking.
  */
 public final class ResetCodes {
 
@@ -25,7 +24,7 @@ public final class ResetCodes {
     this.clock = clock;
   }
 
-  /** The code is in the answer and nowhere else. Nothing for a user who does not exist. */
+  /** Creates a code, which is returned only here. Returns empty if the user does not exist. */
   public Optional<Made> make(UserId user, Actor by) {
     Instant now = clock.instant();
     String code = secrets.newCode();
@@ -38,7 +37,7 @@ public final class ResetCodes {
   /** A new code. */
   public record Made(String code, Instant expiresAt) {
 
-    /** Without the code. */
+    /** Omits the code. */
     @Override
     public String toString() {
       return "Made[" + expiresAt + "]";

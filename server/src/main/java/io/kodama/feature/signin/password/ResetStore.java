@@ -17,7 +17,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Codes with which somebody chooses a new password, known by their hash. */
+/** Password reset codes, identified by their hash. */
 public final class ResetStore {
 
   private static final Sql INSERT = Sql.of("resets", "insert_reset");
@@ -30,7 +30,7 @@ public final class ResetStore {
     this.database = database;
   }
 
-  /** Keeps a new code; false when there is no such user. */
+  /** Stores a new code. Returns false if the user does not exist. */
   public boolean add(UserId user, TokenHash code, Instant expiresAt, Actor by, Instant now) {
     return database.transact(
         "add a code for a new password",
@@ -51,7 +51,7 @@ public final class ResetStore {
         });
   }
 
-  /** Whose password a code sets, as long as it is good. */
+  /** Returns the reset link for a code, if the code is valid. */
   public Optional<Link> find(TokenHash code, Instant now) {
     return database.autocommit(
         "find a code for a new password", connection -> link(connection, FIND, code, now));
@@ -68,10 +68,10 @@ public final class ResetStore {
   }
 
   /**
-   * Sets the password of the code's user, and revokes all of the user's credentials, in one
-   * transaction. Nothing for a code that is not good, or not any more.
+   * Sets the password of the code's user and revokes all of the user's credentials, in one
+   * transaction. Returns empty if the code is invalid or expired.
    *
-   * @param address of the client
+   * @param address the client's address
    */
   public Optional<User> use(TokenHash code, String passwordHash, String address, Instant now) {
     return database.transact(

@@ -133,7 +133,7 @@ public final class CredentialRegistry {
   /** An access token and its user. */
   public record Token(UserId userId, String accessToken) {
 
-    /** Without the token. */
+    /** Omits the token. */
     @Override
     public String toString() {
       return "Token[" + userId + "]";

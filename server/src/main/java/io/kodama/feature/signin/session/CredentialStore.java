@@ -21,7 +21,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The long-lived credentials of users, across all kinds. Any thread; blocks. */
+/** Users' long-lived credentials of all kinds. Thread-safe; calls block. */
 public final class CredentialStore {
 
   private static final Sql INSERT = Sql.of("credentials", "insert_issued_tokens");
@@ -59,7 +59,7 @@ public final class CredentialStore {
   }
 
   /**
-   * Lists unexpired credentials, the newest first and password reset links last.
+   * Lists unexpired credentials, newest first, with password reset links last.
    *
    * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
@@ -67,7 +67,7 @@ public final class CredentialStore {
     return Keyset.slice(read(user, Keyset.before(cursor), limit + 1, now), limit, Entry::id);
   }
 
-  /** One of the credentials that {@link #list} returns. */
+  /** Finds one of the credentials that {@link #list} returns. */
   public Optional<Entry> find(UserId user, long id, Instant now) {
     return read(user, id + 1, 1, now).stream().filter(entry -> entry.id() == id).findAny();
   }
@@ -148,8 +148,8 @@ public final class CredentialStore {
    *
    * @param name a label: the client of a session, an invited address, the host of an outgoing
    *     webhook, or the name that its owner chose
-   * @param roomId of a webhook
-   * @param issuer what it depends on besides its owner
+   * @param roomId the room of a webhook
+   * @param issuer its dependencies other than its owner
    */
   public record Entry(
       Kind kind,

@@ -5,14 +5,14 @@ import io.kodama.model.DeviceId;
 import java.time.Duration;
 
 /**
- * What a caller holds after signing in.
+ * The tokens issued by a sign-in.
  *
- * @param expiresIn how long the access token is good, from now
+ * @param expiresIn the remaining lifetime of the access token
  */
 public record Grant(
     User user, DeviceId deviceId, String accessToken, String refreshToken, Duration expiresIn) {
 
-  /** Without the tokens. */
+  /** Omits the tokens. */
   @Override
   public String toString() {
     return "Grant[user=" + user.userId() + ", deviceId=" + deviceId + "]";

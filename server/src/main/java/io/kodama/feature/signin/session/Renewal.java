@@ -6,9 +6,9 @@ import io.kodama.model.UserId;
 public sealed interface Renewal {
   record Granted(Grant grant) implements Renewal {}
 
-  /** Unknown, expired or revoked. */
+  /** The token is unknown, expired or revoked. */
   record Refused() implements Renewal {}
 
-  /** Used a second time: somebody has a copy, and the family is revoked now. */
+  /** The token was used twice, which indicates a stolen copy. Its family is now revoked. */
   record Reused(UserId userId) implements Renewal {}
 }

@@ -20,15 +20,15 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 
 /**
- * Begins sign-ins and keeps them going: each is a family of refresh tokens, and the access tokens
- * that came of them. Thread-safe; blocks; virtual threads only.
+ * Starts and refreshes sessions. A session is a family of refresh tokens and the access tokens
+ * issued for them. Thread-safe and blocking; call only on virtual threads.
  */
 public final class SignIns {
 
   /**
-   * Clients give up on an answer after about fifteen seconds and try again, on a bad line several
-   * times. A thief who uses this time is found out one exchange later: of two who hold successors,
-   * the second to use one ends the family.
+   * Clients time out after about fifteen seconds and retry, several times on a bad connection. A
+   * thief who exploits this window is detected one exchange later: when two parties hold successor
+   * tokens, the second use revokes the family.
    */
   private static final Duration REPEATED_WITHIN = Duration.ofSeconds(60);
 
@@ -55,13 +55,13 @@ public final class SignIns {
     this.clock = clock;
   }
 
-  /** Nothing for who is deactivated. */
+  /** Starts a session. Returns empty if the user is deactivated. */
   public Optional<Grant> begin(User user, Origin origin) {
     return begin(user, origin, Long.MAX_VALUE);
   }
 
   /**
-   * Also returns nothing if the user's credentials were revoked after the password was checked.
+   * Also returns empty if the user's credentials were revoked after the password was checked.
    *
    * @param epoch the user's credential epoch at that check
    */

@@ -6,7 +6,7 @@ import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** How many ways there are into an account: its password, accounts elsewhere, passkeys. */
+/** Counts an account's sign-in methods: its password, external identities and passkeys. */
 public final class WaysIn {
 
   private static final Sql LOCK = Sql.of("identities", "lock_ways_in");
@@ -14,7 +14,10 @@ public final class WaysIn {
 
   private WaysIn() {}
 
-  /** Holds the user, so that of two who take a way each, the second sees what the first left. */
+  /**
+   * Locks the user's row and returns the count, so that the second of two concurrent removals sees
+   * the result of the first.
+   */
   public static int lock(Connection connection, UserId user) throws SQLException {
     try (Query statement = LOCK.on(connection)) {
       statement.set("user_id", user.value());

@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Who is asked for a code after their password, and by what it is known. */
+/** Users' two-factor authentication secrets and recovery codes. */
 public final class SecondStepStore {
 
   private static final Sql FIND = Sql.of("second_steps", "find_second_step");
@@ -30,7 +30,7 @@ public final class SecondStepStore {
     this.database = database;
   }
 
-  /** Nothing for who is asked for none. */
+  /** Returns a user's enrollment, or empty if two-factor authentication is disabled. */
   public Optional<SecondStep> find(UserId user) {
     return database.autocommit(
         "find a second step",
@@ -43,9 +43,9 @@ public final class SecondStepStore {
   }
 
   /**
-   * Asks a user for codes from now on, in the place of earlier ones.
+   * Enables two-factor authentication, replacing any earlier secret and recovery codes.
    *
-   * @param lastCode the time step of the code that proved that the app works
+   * @param lastCode the time step of the code that verified the authenticator app
    */
   public void turnOn(
       UserId user, String secret, long lastCode, List<TokenHash> recovery, Actor by, Instant now) {
@@ -70,7 +70,7 @@ public final class SecondStepStore {
         });
   }
 
-  /** Asks for none any more; false when none were asked for. */
+  /** Disables two-factor authentication. Returns false if it was not enabled. */
   public boolean turnOff(UserId user, Actor by, Instant now) {
     return database.transact(
         "turn a second step off",
@@ -90,7 +90,7 @@ public final class SecondStepStore {
     }
   }
 
-  /** Uses the code of a time step; false when it, or a later one, was used before. */
+  /** Consumes the code of a time step. Returns false if that or a later code was already used. */
   public boolean useCode(UserId user, long timeStep) {
     return database.autocommit(
         "use a code",
@@ -103,7 +103,7 @@ public final class SecondStepStore {
         });
   }
 
-  /** Uses a recovery code up; false when there is none like it. */
+  /** Consumes a recovery code. Returns false if the user has no such code. */
   public boolean useRecoveryCode(UserId user, TokenHash code, Actor by, Instant now) {
     return database.transact(
         "use a recovery code",
@@ -121,12 +121,14 @@ public final class SecondStepStore {
   }
 
   /**
-   * @param secret shared with the app, in base 32
-   * @param recoveryCodes how many are left
+   * A user's two-factor enrollment.
+   *
+   * @param secret the secret shared with the authenticator app, in Base32
+   * @param recoveryCodes the number of unused recovery codes
    */
   public record SecondStep(String secret, int recoveryCodes) {
 
-    /** Without the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
       return "SecondStep[recoveryCodes=" + recoveryCodes + "]";

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A code after the password, for who wants that: from an app, or one of ten that are kept for when
- * the app is lost. Each is good once. Thread-safe; blocks; virtual threads only.
+ * Optional two-factor authentication with a TOTP code from an authenticator app, or with one of ten
+ * recovery codes. Each code is valid once. Thread-safe and blocking; call only on virtual threads.
  */
 public final class SecondSteps {
 
@@ -61,12 +61,15 @@ public final class SecondSteps {
     this.clock = clock;
   }
 
-  /** What a user has; nothing when no code is asked for. */
+  /** Returns the user's enrollment, or empty if two-factor authentication is disabled. */
   public Optional<SecondStep> of(UserId user) {
     return store.find(user);
   }
 
-  /** What lets somebody go on who knew the password; nothing when that is enough. */
+  /**
+   * Returns a ticket for a user who entered the correct password, or empty if no second factor is
+   * required.
+   */
   public Optional<String> ask(User user, @Nullable DeviceId device, long epoch) {
     if (store.find(user.userId()).isEmpty()) {
       return Optional.empty();
@@ -79,7 +82,9 @@ public final class SecondSteps {
     return Optional.of(tickets.issue(Purpose.SECOND_STEP, claims, user.userId(), epoch));
   }
 
-  /** Whom a ticket of {@link #ask} lets go on; nothing for one that is not good. */
+  /**
+   * Returns the pending sign-in for a ticket from {@link #ask}, or empty if the ticket is invalid.
+   */
   public Optional<Waiting> waiting(String ticket) {
     return tickets
         .read(Purpose.SECOND_STEP, ticket)
@@ -97,7 +102,7 @@ public final class SecondSteps {
                                 Tickets.epoch(claims))));
   }
 
-  /** Signs in by a code. Nothing when it is none, and for who is deactivated. */
+  /** Completes a sign-in. Returns empty if the code is wrong or the user is deactivated. */
   public Optional<Grant> signIn(String ticket, Waiting waiting, String code, Origin origin) {
     User user = waiting.user();
     Actor by = new Actor(user.userId(), null, origin.network());
@@ -118,15 +123,15 @@ public final class SecondSteps {
         : store.useRecoveryCode(user, hash(user, code), by, clock.instant());
   }
 
-  /** Of a user, so that nobody can look for the codes of all at once. */
+  /** Includes the user id, so that an attacker cannot search all users' codes at once. */
   private static TokenHash hash(UserId user, String code) {
     return Secrets.hash(user + ":" + code);
   }
 
   /**
-   * Begins to set it up: nothing is asked for until a code has shown that the app works.
+   * Starts enrollment. Codes are not required until the user has confirmed one from the app.
    *
-   * @param server what the app calls the account
+   * @param server the account's issuer name in the app
    */
   public Setup prepare(User user, String server) {
     String secret = totp.newSecret();
@@ -137,7 +142,10 @@ public final class SecondSteps {
             Purpose.SETUP, Map.of(USER, user.userId().toString(), SECRET, secret), user.userId()));
   }
 
-  /** Asks for codes from now on; the answer is the recovery codes, or nothing for a wrong code. */
+  /**
+   * Enables two-factor authentication and returns the recovery codes, or returns empty if the code
+   * is wrong.
+   */
   public Optional<List<String>> turnOn(UserId user, String ticket, String code, Actor by) {
     Map<String, Object> claims = tickets.read(Purpose.SETUP, ticket).orElse(Map.of());
     if (!user.toString().equals(claims.get(USER))) {
@@ -157,7 +165,7 @@ public final class SecondSteps {
     return Optional.of(recovery);
   }
 
-  /** Asks for none any more; false when none were asked for. */
+  /** Disables two-factor authentication. Returns false if it was not enabled. */
   public boolean turnOff(UserId user, Actor by) {
     return store.turnOff(user, by, clock.instant());
   }
@@ -166,12 +174,12 @@ public final class SecondSteps {
   public record Waiting(User user, @Nullable DeviceId device, long epoch) {}
 
   /**
-   * @param secret for people to type
-   * @param url for an app to read from a QR code
+   * @param secret for manual entry
+   * @param url for a QR code
    */
   public record Setup(String secret, String url, String ticket) {
 
-    /** Without what is secret. */
+    /** Omits the secrets. */
     @Override
     public String toString() {
       return "Setup[]";

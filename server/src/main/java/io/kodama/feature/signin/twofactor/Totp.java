@@ -15,8 +15,8 @@ import java.util.stream.LongStream;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Codes as authenticator apps make them (RFC 6238): six digits, another every 30 seconds, with
- * HMAC-SHA-1, which is all that many of them know. Thread-safe.
+ * TOTP codes (RFC 6238): six digits, a 30-second step and HMAC-SHA-1, the only algorithm that many
+ * authenticator apps support. Thread-safe.
  */
 final class Totp {
 
@@ -25,14 +25,17 @@ final class Totp {
   private static final int BITS_OF_CHAR = 5;
   private static final String BASE_32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
-  /** How many codes before and after the present one are good: clocks differ, and people type. */
+  /**
+   * The number of steps accepted before and after the current one, to allow for clock skew and
+   * typing time.
+   */
   private static final int WINDOW = 1;
 
   private final TimeBasedOneTimePasswordGenerator generator =
       new TimeBasedOneTimePasswordGenerator();
   private final SecureRandom random = new SecureRandom();
 
-  /** A new secret in base 32, as people can type it into an app. */
+  /** Returns a new secret in Base32, for manual entry into an app. */
   String newSecret() {
     byte[] bytes = new byte[SECRET_BYTES];
     random.nextBytes(bytes);
@@ -44,7 +47,7 @@ final class Totp {
     return text.toString();
   }
 
-  /** What an app reads from a QR code. */
+  /** Returns the {@code otpauth} URI for a QR code. */
   static String address(String server, String username, String secret) {
     return "otpauth://totp/%s:%s?secret=%s&issuer=%s"
         .formatted(encoded(server), encoded(username), secret, encoded(server));
@@ -54,7 +57,7 @@ final class Totp {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  /** The time step whose code this is; nothing when it is none of now. */
+  /** Returns the time step that matches the code, or empty if the code is not currently valid. */
   OptionalLong stepOf(String code, String secret, Instant now) {
     Duration step = generator.getTimeStep();
     long present = now.getEpochSecond() / step.toSeconds();
@@ -74,7 +77,7 @@ final class Totp {
             .mapToObj(i -> BigInteger.valueOf(BASE_32.indexOf(secret.charAt(i))))
             .reduce(BigInteger.ZERO, (sum, digit) -> sum.shiftLeft(BITS_OF_CHAR).or(digit));
     byte[] bytes = new byte[SECRET_BYTES];
-    byte[] digits = number.toByteArray(); // perhaps with a zero before it, or shorter
+    byte[] digits = number.toByteArray(); // may have a leading zero byte, or be shorter
     int length = Math.min(digits.length, SECRET_BYTES);
     System.arraycopy(digits, digits.length - length, bytes, SECRET_BYTES - length, length);
     try {

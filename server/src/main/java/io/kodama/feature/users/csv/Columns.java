@@ -13,10 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What the columns of a list mean, by their heading. */
+/** Identifies the columns of a user list by their headings. */
 final class Columns {
 
-  /** What is known about somebody. */
+  /** The user attribute that a column holds. */
   enum Kind {
     EMAIL,
     /** The sign-in name in Microsoft Entra, which is usually the email address too. */
@@ -31,7 +31,7 @@ final class Columns {
     BLOCKED
   }
 
-  /** What headings say of it, the better words first. */
+  /** The recognized headings of each attribute, best first. */
   private static final Map<Kind, List<String>> WORDS =
       Map.ofEntries(
           Map.entry(
@@ -73,7 +73,9 @@ final class Columns {
           Map.entry(Kind.ENABLED, List.of("accountenabled", "enabled", "active", "有効")),
           Map.entry(Kind.BLOCKED, List.of("blocksignin", "blocked", "サインインのブロック", "無効")));
 
-  /** A title, a date, a version: rows that may stand above the heading. */
+  /**
+   * The number of rows searched for the header row. A title, a date or a version may precede it.
+   */
   private static final int MOST_ABOVE = 20;
 
   /** In characters. A longer cell is not a heading. */
@@ -96,7 +98,7 @@ final class Columns {
   /** For each kind, its columns in the order in which they are tried. */
   private final Map<Kind, List<Integer>> places;
 
-  /** The row of the heading. */
+  /** The index of the header row. */
   final int heading;
 
   private Columns(int heading, Map<Kind, List<Integer>> places) {
@@ -104,7 +106,7 @@ final class Columns {
     this.places = places;
   }
 
-  /** The first row that tells of people; nothing where none does. */
+  /** Finds the first row whose headings describe users. Returns empty if there is none. */
   static Optional<Columns> find(Table table) {
     List<Row> rows = table.rows();
     for (int i = 0; i < Math.min(rows.size(), MOST_ABOVE); i++) {
@@ -143,7 +145,10 @@ final class Columns {
     return places;
   }
 
-  /** Only exact headings back up the best one: {@code Email (manager)} is another user's. */
+  /**
+   * Only exact headings serve as fallbacks for the best one: {@code Email (manager)} belongs to
+   * another user.
+   */
   private static List<Integer> ranked(List<Match> matches) {
     matches.sort(Comparator.comparing(Match::fit).thenComparingInt(Match::rank));
     return matches.stream()

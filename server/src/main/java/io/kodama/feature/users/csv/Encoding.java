@@ -15,14 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** How a text is kept in bytes. */
+/** The character encodings of imported text files. */
 public enum Encoding {
   UTF_8(StandardCharsets.UTF_8),
   UTF_16LE(StandardCharsets.UTF_16LE),
   UTF_16BE(StandardCharsets.UTF_16BE),
-  /** What Excel and others write in Japan: Shift_JIS with ①, 髙 and 﨑. */
+  /** Used by Excel and other programs in Japan: Shift_JIS with extensions such as ①, 髙 and 﨑. */
   CP932(Charset.forName("windows-31j")),
-  /** The same in western Europe. */
+  /** Used by Excel and other programs in western Europe. */
   CP1252(Charset.forName("windows-1252"));
 
   private static final char MARK = '\uFEFF';
@@ -37,7 +37,7 @@ public enum Encoding {
     InputStream open() throws IOException;
   }
 
-  /** What decoding with one encoding gives. */
+  /** How plausible the text is when decoded with an encoding. */
   private enum Fit {
     NONE,
     /** Every non-ASCII character touches an ASCII letter, as accented letters do. */
@@ -54,7 +54,7 @@ public enum Encoding {
     }
   }
 
-  /** The same for a file of any size. */
+  /** Detects the encoding of a file of any size. */
   public static Optional<Encoding> of(Path file) throws IOException {
     return detect(() -> Files.newInputStream(file));
   }
@@ -117,7 +117,10 @@ public enum Encoding {
     return bytes.length > 1 && (bytes[0] & 0xFF) == first && (bytes[1] & 0xFF) == second;
   }
 
-  /** The text without a mark at its beginning; nothing when the bytes are none in this encoding. */
+  /**
+   * Decodes the bytes and removes a byte order mark. Returns empty if they are invalid in this
+   * encoding.
+   */
   Optional<String> read(byte[] bytes) {
     try {
       String text =

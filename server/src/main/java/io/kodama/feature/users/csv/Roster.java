@@ -15,13 +15,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Who stands in a list. */
+/** Parses a CSV user list. */
 public final class Roster {
 
-  /** People in a list. */
+  /** The maximum number of users in a list. */
   public static final int MOST = 1_000;
 
-  /** Rows that may stand around them. */
+  /** Additional rows allowed for headings and other non-user rows. */
   private static final int SPARE = 100;
 
   private static final Set<String> NO =
@@ -54,21 +54,21 @@ public final class Roster {
 
   private Roster() {}
 
-  /** Why somebody in a list is left out. */
+  /** The reason why an entry is skipped. */
   public enum Reason {
-    /** Stands in the list before. */
+    /** An earlier row has the same address. */
     DUPLICATE,
     DEACTIVATED,
     BOT,
-    /** What stands there for an e-mail address is none. */
+    /** The email address is invalid. */
     BAD_ADDRESS,
-    /** Neither a name nor an address. */
+    /** The row has neither a name nor an address. */
     NOBODY
   }
 
   /**
-   * @param line of the file, from 1
-   * @param leftOut null for who is to come
+   * @param line the 1-based line in the file
+   * @param leftOut null unless the entry is skipped
    * @param isGuest whether the list marks the user as a guest of the organization
    */
   public record Entry(
@@ -80,21 +80,21 @@ public final class Roster {
     }
   }
 
-  /** What came of reading a list. */
+  /** The result of parsing a list. */
   public sealed interface Result {
     record People(Encoding encoding, List<Entry> entries) implements Result {}
 
-    /** The bytes are no text in any encoding, or not in the one that was named. */
+    /** The bytes are not text in any supported encoding, or not in the specified one. */
     record NoText() implements Result {}
 
-    /** No row has headings that tell of people. */
+    /** No row has headings that describe users. */
     record NoHeading() implements Result {}
 
     record TooMany() implements Result {}
   }
 
   /**
-   * @param wanted null to find it out
+   * @param wanted the encoding, or null to detect it
    */
   public static Result read(byte[] bytes, @Nullable Encoding wanted) {
     Encoding encoding = wanted == null ? Encoding.of(bytes).orElse(null) : wanted;
@@ -129,7 +129,7 @@ public final class Roster {
   }
 
   private static Entry entry(Row row, Columns columns, Set<String> seen) {
-    // Some have the address for a user name.
+    // Some lists use the email address as the username.
     String written =
         Stream.of(Kind.EMAIL, Kind.PRINCIPAL, Kind.USERNAME)
             .flatMap(kind -> columns.all(row, kind))

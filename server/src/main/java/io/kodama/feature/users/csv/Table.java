@@ -10,10 +10,13 @@ import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 
-/** The rows of a CSV that are not empty. */
+/** The non-empty rows of a CSV file. */
 record Table(List<Row> rows) {
 
-  /** What stands between cells: a comma, or what Excel takes where that is the decimal mark. */
+  /**
+   * The supported delimiters: a comma, or the alternatives that Excel uses where the comma is the
+   * decimal separator.
+   */
   static final List<Character> SEPARATORS = List.of(',', ';', '\t');
 
   /** Columns beyond these are ignored. */
@@ -25,7 +28,7 @@ record Table(List<Row> rows) {
   private static final Pattern WHITE_SPACE = Pattern.compile("[\\s\\p{Z}]+");
 
   /**
-   * @param line in the file, where the row begins; from 1
+   * @param line the 1-based line in the file at which the row starts
    */
   record Row(long line, List<String> cells) {
 
@@ -38,7 +41,7 @@ record Table(List<Row> rows) {
    * Reads a table leniently. Text may follow a closing quote. A quote that is never closed would
    * swallow the remaining rows, so from its row on, quotes are dropped instead.
    *
-   * @param most rows after which reading ends
+   * @param most the number of rows after which reading stops
    */
   static Table read(String text, char separator, int most) {
     CSVFormat format =

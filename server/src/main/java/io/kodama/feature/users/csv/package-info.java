@@ -1,6 +1,6 @@
 /**
- * Lists of people as offices save them: {@link io.kodama.roster.Roster} finds who is meant in a
- * CSV, whatever its encoding, its separators and what stands around its heading.
+ * User lists saved from spreadsheets and directories. {@link io.kodama.roster.Roster} extracts the
+ * users from a CSV file, detecting its encoding, delimiter and header row.
  */
 @NullMarked
 package io.kodama.feature.users.csv;

@@ -15,7 +15,7 @@ import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Parts in a folder for each upload, beside the files of a {@link FolderVault}. */
+/** Stores parts in one folder per upload, next to the files of a {@link FolderVault}. */
 final class FolderParts implements UploadParts {
 
   private static final Logger LOG = LoggerFactory.getLogger(FolderParts.class);
@@ -25,9 +25,9 @@ final class FolderParts implements UploadParts {
   private final SyncTurns turns;
 
   /**
-   * @param folder that of the vault, whose drafts these are
-   * @param turns of the disk where it is
-   * @throws IOException when it cannot be used
+   * @param folder the folder of the blob store that creates the temporary files
+   * @param turns the sync queue of its disk
+   * @throws IOException if the folder cannot be used
    */
   FolderParts(Path folder, SyncTurns turns) throws IOException {
     this.turns = turns;
@@ -75,7 +75,7 @@ final class FolderParts implements UploadParts {
         Files.deleteIfExists(part);
       }
     } catch (NoSuchFileException e) {
-      return; // nothing ever arrived, or another process was first
+      return; // no part was stored, or another process deleted the folder first
     }
     Files.deleteIfExists(home);
   }

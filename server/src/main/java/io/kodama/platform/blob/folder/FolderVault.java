@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Files in a folder, spread over 256 others by their ids' last bits. A file is written under {@code
- * drafts}, synced and renamed into its place, so that what is in its place is whole.
+ * Stores files in a folder, sharded into 256 subfolders by the low bits of their ids. A file is
+ * written under {@code drafts}, synced and then renamed, so a file at its final path is always
+ * complete.
  */
 public final class FolderVault implements FileVault {
 
@@ -34,8 +35,8 @@ public final class FolderVault implements FileVault {
   private final Drafts drafts;
 
   /**
-   * @param folder is made when it is not there
-   * @throws IOException when it cannot be used
+   * @param folder created if it does not exist
+   * @throws IOException if the folder cannot be used
    */
   public FolderVault(Path folder) throws IOException {
     this.folder = folder.toAbsolutePath().normalize();
@@ -48,9 +49,9 @@ public final class FolderVault implements FileVault {
   }
 
   /**
-   * Where files lie while they arrive over several requests, in the same folder.
+   * Returns the store for resumable upload parts, in the same folder.
    *
-   * @throws IOException when it cannot be used
+   * @throws IOException if the folder cannot be used
    */
   public UploadParts parts() throws IOException {
     return new FolderParts(folder, turns);
@@ -125,7 +126,7 @@ public final class FolderVault implements FileVault {
     return drafts.freeBytes();
   }
 
-  /** Whether no file is kept here. */
+  /** Returns whether the store contains no files. */
   public boolean isEmpty() throws IOException {
     try (DirectoryStream<Path> homes = Files.newDirectoryStream(folder, "[0-9a-f][0-9a-f]")) {
       for (Path home : homes) {

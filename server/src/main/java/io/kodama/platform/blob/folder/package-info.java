@@ -1,4 +1,4 @@
-/** Files in a folder: of one process, or of a disk that all of a cluster share. */
+/** Stores files in a folder that is local to one process or shared by a cluster. */
 @NullMarked
 package io.kodama.platform.blob.folder;
 

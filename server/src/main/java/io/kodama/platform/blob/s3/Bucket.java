@@ -3,15 +3,15 @@ package io.kodama.platform.blob.s3;
 import java.io.IOException;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** What all files of a store lie in. */
+/** Creates the S3 bucket on demand. */
 final class Bucket {
 
   private Bucket() {}
 
   /**
-   * Looks whether it is there, and makes it if it is not.
+   * Creates the bucket if it does not exist.
    *
-   * @throws RefusedException when the keys do not allow it
+   * @throws RefusedException if the credentials do not permit it
    */
   static void prepare(S3Client client, Calls calls, String name) throws IOException {
     try {
@@ -20,7 +20,7 @@ final class Bucket {
       try {
         calls.ask(() -> client.createBucket(bucket -> bucket.bucket(name)));
       } catch (RefusedException e) {
-        lookAgain(client, calls, name, e); // another server may have made it first
+        lookAgain(client, calls, name, e); // another server may have created it first
       }
     }
   }

@@ -10,13 +10,13 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
- * Asks the store, counts how that ends, and has only some wait for it at a time: requests that find
- * all places taken are refused at once, so that a store that hangs holds up nothing but files. Any
- * thread; blocks.
+ * Executes S3 requests, records their outcome and limits their concurrency. Requests beyond the
+ * limit are rejected immediately, so a hanging store delays only file operations. Thread-safe and
+ * blocking.
  */
 final class Calls {
 
-  /** Those who wait for a short answer; a quarter of the API's requests with its usual settings. */
+  /** Maximum number of concurrent short requests: a quarter of the API's default request limit. */
   private static final int WAITING = 64;
 
   private final Semaphore places = new Semaphore(WAITING);
@@ -26,7 +26,7 @@ final class Calls {
     this.metrics = metrics;
   }
 
-  /** A question with a short answer. */
+  /** Executes a short request within the concurrency limit. */
   <T> T ask(Supplier<T> question) throws IOException {
     if (!places.tryAcquire()) {
       metrics.asked(AskedFiles.BUSY);
@@ -39,7 +39,7 @@ final class Calls {
     }
   }
 
-  /** Something that takes as long as it has bytes; the caller bounds how many there are. */
+  /** Executes a transfer whose duration depends on its size. The caller limits concurrency. */
   <T> T send(Supplier<T> call) throws IOException {
     try {
       T answer = call.get();
@@ -60,7 +60,7 @@ final class Calls {
     }
   }
 
-  /** The store has no such file, or no such bucket. */
+  /** Thrown if the object or the bucket does not exist. */
   static final class Absent extends IOException {
 
     private static final long serialVersionUID = 1L;

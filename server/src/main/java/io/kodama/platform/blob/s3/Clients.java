@@ -13,10 +13,13 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.S3Configuration;
 
-/** Amazon's client, told everything, so that it looks for nothing on the machine or around it. */
+/**
+ * Builds fully configured AWS clients, so that the SDK does not search the machine or its network
+ * for settings.
+ */
 final class Clients {
 
-  /** No settings of another program's. */
+  /** Ignores AWS profile files, which belong to other applications. */
   static final Supplier<ProfileFile> NO_PROFILES = () -> ProfileFile.aggregator().build();
 
   private Clients() {}
@@ -41,7 +44,7 @@ final class Clients {
     return builder.build();
   }
 
-  /** A body signed piece by piece is as new to some stores as a checksum behind it. */
+  /** Some stores support neither chunked signing nor trailing checksums. */
   private static S3Configuration service(boolean isChecked) {
     return S3Configuration.builder()
         .chunkedEncodingEnabled(isChecked)

@@ -9,17 +9,17 @@ import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.core.exception.SdkException;
 
 /**
- * Part of a file as it comes from the store. Where that breaks off, the rest is asked for, as long
- * as something arrives in between. For one thread, which it blocks.
+ * Streams a byte range from S3. After an interruption it requests the remainder, for as long as it
+ * makes progress. Blocking and not thread-safe.
  */
 final class Download extends InputStream {
 
   private static final Logger LOG = LoggerFactory.getLogger(Download.class);
 
-  /** Times that it is asked for again without a byte in between. */
+  /** Maximum number of consecutive retries without progress. */
   private static final int TRIES = 2;
 
-  /** Asks the store for what begins at a byte. */
+  /** Requests the range that starts at an offset. */
   @FunctionalInterface
   interface Opening {
     ResponseInputStream<?> from(long first) throws IOException;
@@ -32,7 +32,7 @@ final class Download extends InputStream {
   private @Nullable ResponseInputStream<?> part;
 
   /**
-   * @throws IOException when the store does not give it out now
+   * @throws IOException if the store does not serve the file
    */
   Download(Opening opening, long from, long length) throws IOException {
     this.opening = opening;
@@ -75,7 +75,7 @@ final class Download extends InputStream {
     return -1;
   }
 
-  /** The rest is not read to its end, as closing would do. */
+  /** Discards the connection instead of reading to the end, as closing would. */
   private void abort() {
     if (part != null) {
       part.abort();

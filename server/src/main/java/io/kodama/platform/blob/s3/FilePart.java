@@ -8,7 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Some bytes from the middle of a file. For one thread. */
+/** Reads a byte range of a local file. Not thread-safe. */
 final class FilePart extends InputStream {
 
   private final InputStream file;
@@ -20,7 +20,7 @@ final class FilePart extends InputStream {
   }
 
   /**
-   * @throws UncheckedIOException when the file cannot be read
+   * @throws UncheckedIOException if the file cannot be read
    */
   static FilePart open(Path path, long from, long length) {
     try {

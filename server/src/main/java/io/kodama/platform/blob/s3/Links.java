@@ -21,9 +21,9 @@ import software.amazon.awssdk.services.s3.S3Configuration;
 import software.amazon.awssdk.services.s3.S3Utilities;
 
 /**
- * Signed addresses in the store, good for one to two hours: within an hour a file's is the same, so
- * that browsers keep what they have. Amazon's own {@code S3Presigner} signs with the time of the
- * call, whatever clock it is given. Any thread; asks nobody.
+ * Creates presigned S3 URLs that are valid for one to two hours. A file's URL stays the same within
+ * an hour, so that browsers can cache it. The SDK's {@code S3Presigner} cannot do this, because it
+ * signs with the current time regardless of its clock. Thread-safe; makes no network calls.
  */
 final class Links {
 
@@ -39,7 +39,7 @@ final class Links {
   private final InstantSource clock;
 
   /**
-   * @param endpoint where browsers reach the store
+   * @param endpoint the store's URL for browsers
    */
   Links(S3Config config, S3Credentials credentials, URI endpoint, InstantSource clock) {
     this.bucket = config.bucket();

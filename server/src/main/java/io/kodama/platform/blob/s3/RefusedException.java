@@ -2,7 +2,10 @@ package io.kodama.platform.blob.s3;
 
 import java.io.IOException;
 
-/** The store answers, and does not grant this: its keys, its bucket or the clock may be wrong. */
+/**
+ * Thrown when S3 rejects a request, for example because of wrong credentials, a wrong bucket or
+ * clock skew.
+ */
 public final class RefusedException extends IOException {
 
   private static final long serialVersionUID = 1L;

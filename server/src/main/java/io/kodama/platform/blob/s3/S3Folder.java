@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** Files with names of their own under one prefix of a bucket. Any thread; blocks. */
+/** Stores named objects under one prefix of a bucket. Thread-safe and blocking. */
 public final class S3Folder implements AutoCloseable {
 
   private final S3Config config;
@@ -22,10 +22,10 @@ public final class S3Folder implements AutoCloseable {
     this.calls = new Calls(metrics);
   }
 
-  /** One that the store has all of. */
+  /** A completely stored object. */
   public record Entry(String name, Instant keptAt) {}
 
-  /** Those that are there now; none where the bucket is not there either. */
+  /** Lists the objects. Returns an empty list if the bucket does not exist. */
   public List<Entry> all() throws IOException {
     List<Entry> all = new ArrayList<>();
     String[] next = new String[1];
@@ -53,7 +53,7 @@ public final class S3Folder implements AutoCloseable {
     return all;
   }
 
-  /** When this returns the store has all of it. */
+  /** Uploads a file. On return it is completely stored. */
   public void keep(String name, Path file) throws IOException {
     Bucket.prepare(client, calls, config.bucket());
     new Upload(client, calls, config.bucket(), config.timeout()).send(config.prefix() + name, file);

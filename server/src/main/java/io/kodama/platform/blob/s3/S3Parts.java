@@ -14,7 +14,10 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** Parts beside the files of an {@link S3Vault}, each an object of its own under its upload. */
+/**
+ * Stores each upload part as a separate object under its upload's prefix, next to the files of an
+ * {@link S3Vault}.
+ */
 final class S3Parts implements UploadParts {
 
   private final S3Client client;
@@ -24,7 +27,7 @@ final class S3Parts implements UploadParts {
   private final String prefix;
 
   /**
-   * @param prefix what every key begins with
+   * @param prefix the prefix of all keys
    */
   S3Parts(S3Client client, Calls calls, Upload upload, String bucket, String prefix) {
     this.client = client;

@@ -21,8 +21,8 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
- * Files in a bucket. The store holds a file only when it has all of it, so what is found is whole.
- * It is asked anew each time: a process that starts before it, or outlives it, needs nothing done.
+ * Stores files in an S3 bucket. An object is visible only when it is complete. No connection state
+ * is kept, so the store may start after this process or restart while it runs.
  */
 public final class S3Vault implements FileVault, AutoCloseable {
 
@@ -34,8 +34,8 @@ public final class S3Vault implements FileVault, AutoCloseable {
   private final Optional<Links> links;
 
   /**
-   * @param clock what signed links begin by
-   * @throws IOException when the folder for drafts cannot be used
+   * @param clock determines the start time of presigned URLs
+   * @throws IOException if the folder for temporary files cannot be used
    */
   public S3Vault(S3Config config, Metrics metrics, InstantSource clock) throws IOException {
     this.config = config;
@@ -49,16 +49,16 @@ public final class S3Vault implements FileVault, AutoCloseable {
   }
 
   /**
-   * Looks whether the bucket is there, and makes it if it is not.
+   * Creates the bucket if it does not exist.
    *
-   * @throws RefusedException when the keys do not allow it
-   * @throws IOException when the store does not answer
+   * @throws RefusedException if the credentials do not permit it
+   * @throws IOException if the store is unavailable
    */
   public void prepare() throws IOException {
     Bucket.prepare(client, calls, config.bucket());
   }
 
-  /** Where files lie while they arrive, in the same bucket. */
+  /** Returns the store for resumable upload parts, in the same bucket. */
   public UploadParts parts() {
     return new S3Parts(client, calls, upload, config.bucket(), config.prefix() + "uploads/");
   }

@@ -13,8 +13,8 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 
 /**
- * Sends files to the store: what is large in parts, one after the other, of which nothing stays
- * when one fails. Any thread; blocks.
+ * Uploads files to S3. A large file is sent as a sequential multipart upload, which is aborted if a
+ * part fails. Thread-safe and blocking.
  */
 final class Upload {
 
@@ -22,10 +22,10 @@ final class Upload {
   private static final String TYPE = "application/octet-stream";
   private static final long MIB = 1 << 20;
 
-  /** All but the last have this size at least, and the same: some stores want that. */
+  /** The minimum part size. All parts but the last have the same size, as some stores require. */
   private static final long PART = 16 * MIB;
 
-  /** No store takes more. */
+  /** The S3 limit. */
   private static final int MOST_PARTS = 10_000;
 
   private final S3Client client;
@@ -34,7 +34,7 @@ final class Upload {
   private final Duration timeout;
 
   /**
-   * @param timeout for each MiB, and as long again
+   * @param timeout allowed once per request, plus once per MiB
    */
   Upload(S3Client client, Calls calls, String bucket, Duration timeout) {
     this.client = client;
@@ -43,7 +43,7 @@ final class Upload {
     this.timeout = timeout;
   }
 
-  /** When this returns the store has all of it. */
+  /** Uploads a file. On return it is completely stored. */
   void send(String key, Path file) throws IOException {
     long size = Files.size(file);
     if (size > PART) {
@@ -69,7 +69,7 @@ final class Upload {
     return RequestBody.fromContentProvider(() -> FilePart.open(file, from, length), length, TYPE);
   }
 
-  /** For a file of so many bytes, in whole MiB. */
+  /** Returns the part size for a file, rounded up to whole MiB. */
   static long partSize(long size) {
     long least = (size + MOST_PARTS - 1) / MOST_PARTS;
     return Math.max(PART, (least + MIB - 1) / MIB * MIB);
@@ -99,7 +99,7 @@ final class Upload {
                           .key(key)
                           .uploadId(upload)
                           .multipartUpload(all -> all.parts(parts))
-                          // Some stores put the parts together before they answer.
+                          // Some stores assemble the parts before they respond.
                           .overrideConfiguration(limit -> limit.apiCallTimeout(longest(size)))));
       isWhole = true;
     } finally {

@@ -1,5 +1,5 @@
 /**
- * Files in a store that speaks S3, each under its id; a smaller picture has its width behind that.
+ * Stores files in an S3-compatible store, keyed by id. A thumbnail's key has its width as a suffix.
  */
 @NullMarked
 package io.kodama.platform.blob.s3;

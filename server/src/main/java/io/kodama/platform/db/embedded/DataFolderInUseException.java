@@ -3,7 +3,7 @@ package io.kodama.platform.db.embedded;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Another server, in this process or another, has the data folder. */
+/** Thrown if another server, in this process or another, has locked the data directory. */
 public final class DataFolderInUseException extends IOException {
 
   private static final long serialVersionUID = 1L;

@@ -10,7 +10,7 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Reads all that a database has, which PostgreSQL compares with the checksum of each page. */
+/** Reads the entire database so that PostgreSQL verifies the checksum of every page. */
 public final class DatabaseCheck {
 
   private static final String MESSAGES = "messages";
@@ -21,10 +21,10 @@ public final class DatabaseCheck {
   private DatabaseCheck() {}
 
   /**
-   * Starts the database of a folder for the time of it.
+   * Starts the database in a data directory, checks it and stops it.
    *
-   * @return how many messages there are
-   * @throws IOException when something cannot be read
+   * @return the number of messages
+   * @throws IOException if any data cannot be read
    */
   public static long run(Path dataFolder) throws IOException {
     try (EmbeddedPostgres postgres = EmbeddedPostgres.start(dataFolder);

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes all rows of one database into another, whatever versions of PostgreSQL they run on: one
- * moment of the first becomes one transaction of the second, so that nobody ever sees half of it.
- * Both have the same schema.
+ * Copies all rows from one database to another with the same schema, regardless of their PostgreSQL
+ * versions. One snapshot of the source is written in one transaction of the target, so a partial
+ * copy is never visible.
  */
 final class DatabaseCopy {
 
@@ -41,19 +41,22 @@ final class DatabaseCopy {
   }
 
   /**
-   * @param columns all of them, with commas between
+   * A table to copy.
+   *
+   * @param columns all column names, separated by commas
    */
   private record Table(String name, long bytes, String columns) {}
 
-  /** How much there is to copy, in bytes. */
+  /** Returns the amount of data to copy, in bytes. */
   static long size(Connection database) throws SQLException {
     return tables(database).stream().mapToLong(Table::bytes).sum();
   }
 
   /**
-   * Replaces what is in the second database. Changes the transactions of both connections.
+   * Replaces the contents of the target database. Changes the transaction settings of both
+   * connections.
    *
-   * @param progress hears how many bytes were copied so far, roughly as {@link #size} counts them
+   * @param progress receives the number of bytes copied so far, roughly comparable to {@link #size}
    */
   static void run(Connection from, Connection to, LongConsumer progress) throws SQLException {
     from.setAutoCommit(false);
@@ -70,7 +73,7 @@ final class DatabaseCopy {
   }
 
   private void run() throws SQLException {
-    ask(EMPTY); // and no trigger does again what it did when the rows were written first
+    ask(EMPTY); // also disables triggers, which already ran when the rows were first written
     for (Table table : tables(from)) {
       long rows = copy(table);
       LOG.debug("{}: {} rows", table.name(), rows);

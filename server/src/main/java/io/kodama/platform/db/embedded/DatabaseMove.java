@@ -14,8 +14,8 @@ import java.util.UUID;
 import java.util.function.LongConsumer;
 
 /**
- * Takes an installation's data into another database, as often as it takes: each time replaces what
- * the time before brought. A database that has a life of its own is left alone.
+ * Transfers an installation's data to another database. It can be repeated: each run replaces the
+ * previous copy. A target that has its own data is not modified.
  */
 public final class DatabaseMove {
 
@@ -27,7 +27,7 @@ public final class DatabaseMove {
   private final Database from;
   private final Database to;
 
-  /** Both have the schema of this release. */
+  /** Creates a transfer. Both databases must have the schema of this release. */
   public DatabaseMove(Database from, Database to) {
     this.from = from;
     this.to = to;
@@ -38,7 +38,7 @@ public final class DatabaseMove {
     return ask(to, OWNS_TABLES, row -> row.getBoolean(1));
   }
 
-  /** Whether the second is empty, or has nothing but what was brought from the first. */
+  /** Returns whether the target is empty or contains only an earlier copy of the source. */
   public boolean isWelcome() {
     if (!ask(to, HAS_PEOPLE, row -> row.getBoolean(1))) {
       return true;
@@ -63,9 +63,9 @@ public final class DatabaseMove {
   }
 
   /**
-   * Copies the present moment.
+   * Copies a snapshot of the source.
    *
-   * @param progress hears how many bytes were copied so far
+   * @param progress receives the number of bytes copied so far
    */
   public void run(DbConfig source, DbConfig target, LongConsumer progress) throws IOException {
     from.installationFact(ID, UUID.randomUUID().toString());

@@ -18,14 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A real PostgreSQL of this process' own: programs and data in the data folder, one server process
- * as a child, listening on the loopback address only, fsync on. {@link #start} and {@link #close}
- * block; all methods may be called from any thread.
+ * Runs PostgreSQL as a child process, with its binaries and data in the data directory. It listens
+ * on the loopback address only, with fsync enabled. {@link #start} and {@link #close} block.
+ * Thread-safe.
  *
- * <p>The child does not outlive us ({@link PostgresProcess}). Should one be left all the same, the
- * next start recognises it by the data folder's {@code postmaster.pid} and ends it first ({@link
- * Orphan}). If PostgreSQL itself dies, it is started again on the same port. A lock on a file,
- * which the kernel drops with our process, keeps a second server off the folder.
+ * <p>The child does not outlive this process ({@link PostgresProcess}). If one survives anyway, the
+ * next start finds it through {@code postmaster.pid} and terminates it first ({@link Orphan}). If
+ * PostgreSQL crashes, it is restarted on the same port. A file lock, which the kernel releases when
+ * this process exits, prevents a second server from using the directory.
  */
 public final class EmbeddedPostgres implements AutoCloseable {
 
@@ -84,11 +84,11 @@ public final class EmbeddedPostgres implements AutoCloseable {
   }
 
   /**
-   * Starts the database of a folder, creating it the first time.
+   * Starts the database in a data directory, creating it on first use.
    *
-   * @throws DataFolderInUseException when another server has the folder
-   * @throws UnusableFolderException when a database cannot be run there
-   * @throws IOException when PostgreSQL cannot be started; the message says why
+   * @throws DataFolderInUseException if another server is using the directory
+   * @throws UnusableFolderException if a database cannot run in the directory
+   * @throws IOException if PostgreSQL cannot be started; the message gives the reason
    */
   public static EmbeddedPostgres start(Path dataFolder) throws IOException {
     PostgresFolder folder = PostgresFolder.in(dataFolder);
@@ -99,7 +99,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     return start(PostgresFolder.in(dataFolder), unprivileged, List.of());
   }
 
-  /** Starts PostgreSQL with {@code name=value} settings that replace the usual ones, for tests. */
+  /** Starts PostgreSQL with {@code name=value} settings that override the defaults, for tests. */
   public static EmbeddedPostgres start(
       PostgresFolder folder, List<String> unprivileged, List<String> overrides) throws IOException {
     FileChannel lockFile = folder.lock();
@@ -129,7 +129,10 @@ public final class EmbeddedPostgres implements AutoCloseable {
     return password;
   }
 
-  /** Fast shutdown: open transactions are rolled back, what was committed is kept. Idempotent. */
+  /**
+   * Performs a fast shutdown: open transactions are rolled back and committed data is kept.
+   * Idempotent.
+   */
   @Override
   public void close() {
     closing.countDown();
@@ -170,7 +173,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
   }
 
-  /** Under the same lock as {@link #close}, so that none is started after it. */
+  /** Uses the same lock as {@link #close}, so that no process is started after closing. */
   private synchronized boolean restart() {
     if (closing.getCount() == 0) {
       return true;

@@ -7,9 +7,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells a data folder from a copy of it: the number that its file system gave it is written down
- * inside. Who copies the folder of a server that runs has files of different moments, which may
- * look well for a long time.
+ * Detects a copied data directory by recording its inode number inside it. A copy of a running
+ * server's directory has files from different points in time, and the corruption can go unnoticed
+ * for a long time.
  */
 final class HomeMark {
 
@@ -23,7 +23,10 @@ final class HomeMark {
     this.file = folder.path().resolve("home");
   }
 
-  /** Says so where somebody copied what was not stopped. Before the database starts. */
+  /**
+   * Logs a warning if the directory is a copy of a database that was not shut down. Call it before
+   * the database starts.
+   */
   boolean warnOfCopy() throws IOException {
     boolean wasStopped = !Files.exists(data.resolve("postmaster.pid"));
     if (wasStopped || !Files.exists(file) || Files.readString(file).strip().equals(number())) {
@@ -35,7 +38,7 @@ final class HomeMark {
     return true;
   }
 
-  /** This is where the data is at home. */
+  /** Records the current directory as the original. */
   void write() throws IOException {
     if (!Files.exists(file) || !Files.readString(file).strip().equals(number())) {
       Files.writeString(file, number() + "\n");

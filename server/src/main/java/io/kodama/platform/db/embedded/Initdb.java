@@ -5,16 +5,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes the data folder of a new PostgreSQL, by its own program. */
+/** Creates a PostgreSQL data directory by running {@code initdb}. */
 final class Initdb {
 
   private Initdb() {}
 
   /**
-   * @param bin its programs
-   * @param unprivileged what stands before the command, see {@link Unprivileged}
-   * @param data is not there yet, or empty; beside it stands the log of this
-   * @param password a file
+   * Runs {@code initdb}.
+   *
+   * @param bin the directory of the PostgreSQL binaries
+   * @param unprivileged the command prefix; see {@link Unprivileged}
+   * @param data a missing or empty directory; the log is written next to it
+   * @param password the password file
    */
   static void run(Path bin, List<String> unprivileged, Path data, Path password)
       throws IOException {

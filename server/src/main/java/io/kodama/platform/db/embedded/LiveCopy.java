@@ -21,26 +21,26 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Copies the data of an embedded PostgreSQL that runs, in the way that its manual describes
- * ("Making a base backup using the low level API"): the files as they are, though they change
- * meanwhile, and the log of those changes, from which the first start of the copy makes one moment
- * of them. It needs none of PostgreSQL's own programs.
+ * Takes a base backup of a running embedded PostgreSQL, as described in "Making a base backup using
+ * the low level API" in its manual. It copies the files while they change, together with the WAL
+ * from which the first start of the copy recovers a consistent state. It needs no PostgreSQL client
+ * tools.
  */
 public final class LiveCopy {
 
-  /** What a copy is written to. */
+  /** The destination of a backup. */
   public interface Target {
 
     /**
-     * @param name with slashes; ends with one where it is a folder
-     * @param size how many bytes are to come
+     * Adds an entry.
+     *
+     * @param name a path with slashes, which ends in a slash for a directory
+     * @param size the number of bytes in the content
      */
     void add(String name, long size, InputStream content) throws IOException;
   }
 
-  /**
-   * Folders whose content means something to the server that runs alone, or is copied at the end.
-   */
+  /** Directories whose content matters only to the running server or is copied at the end. */
   private static final Set<String> EMPTY =
       Set.of(
           "pg_dynshmem",
@@ -55,7 +55,7 @@ public final class LiveCopy {
   private static final Pattern NOT_COPIED =
       Pattern.compile("postmaster\\..*|backup_label.*|pg_internal\\.init.*|pgsql_tmp.*");
 
-  /** Read at the very beginning of a start, so it is copied last. */
+  /** Read first at startup, so it is copied last. */
   private static final String CONTROL = "global/pg_control";
 
   private static final Pattern FIRST_LOG =
@@ -74,10 +74,10 @@ public final class LiveCopy {
   }
 
   /**
-   * Writes {@code data/…} and what stands beside it, the programs too: a later release may bring a
-   * PostgreSQL that cannot read these files.
+   * Writes {@code data/…}, the files next to it and the PostgreSQL binaries. The binaries are
+   * included because a later release may ship a PostgreSQL that cannot read the data.
    *
-   * @param dataFolder of a server that runs, or whose database does
+   * @param dataFolder a data directory whose database is running
    */
   public static void write(Path dataFolder, RunningPostgres running, Target target)
       throws IOException {
@@ -118,7 +118,7 @@ public final class LiveCopy {
         }
       }
     } catch (NoSuchFileException e) {
-      // A table or a database that was dropped meanwhile: the log says so too.
+      // A table or database was dropped during the backup. The WAL records that too.
       return;
     }
   }
@@ -127,14 +127,14 @@ public final class LiveCopy {
     return data.relativize(path).toString().replace('\\', '/');
   }
 
-  /** As long as it was when it was opened; what is torn in it the log mends. */
+  /** Copies a file with the length that it had when opened. WAL replay repairs torn pages. */
   private void file(String name) throws IOException {
     Path file = data.resolve(name);
     try (InputStream in = Files.newInputStream(file)) {
       long size = Files.size(file);
       target.add("data/" + name, size, new Padded(in, size));
     } catch (NoSuchFileException e) {
-      return; // removed meanwhile, which the log says too
+      return; // deleted during the backup; the WAL records that too
     }
   }
 
@@ -145,8 +145,10 @@ public final class LiveCopy {
   }
 
   /**
-   * @param label tells the copy where its log begins
-   * @param last the file in which it ends
+   * The result of stopping the backup.
+   *
+   * @param label the backup label, which records where the WAL starts
+   * @param last the last WAL file
    */
   private record End(String label, String last) {}
 
@@ -178,7 +180,7 @@ public final class LiveCopy {
     target.add("data/backup_label", text.length, new ByteArrayInputStream(text));
   }
 
-  /** So many bytes, zeros where a file has become shorter. */
+  /** Returns exactly the given number of bytes, padded with zeros if the file has shrunk. */
   private static final class Padded extends InputStream {
 
     private final InputStream in;

@@ -19,10 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the data of an older PostgreSQL along to the one that a new release brings, which cannot
- * read the files of the older. Both run beside each other for the time of it, each on its own
- * folder; the old folder is only read, and then kept as {@code old-17}. Whenever this is cut off,
- * the next start goes on with what is whole.
+ * Upgrades the data directory when a release ships a new major version of PostgreSQL, which cannot
+ * read the old files. Both versions run side by side during the upgrade, each on its own directory.
+ * The old directory is only read and is then kept, for example as {@code old-17}. After an
+ * interruption, the next start resumes from the last completed step.
  */
 final class MajorUpgrade {
 
@@ -35,7 +35,7 @@ final class MajorUpgrade {
 
   private static final Duration BETWEEN_WORDS = Duration.ofSeconds(10);
 
-  /** The new data with its indexes may need as much room as the old, which stays. */
+  /** The new data and its indexes may need as much disk space as the old data, which is kept. */
   private static final double ROOM = 1.1;
 
   private final PostgresFolder folder;
@@ -50,7 +50,7 @@ final class MajorUpgrade {
     this.next = folder.path().resolve("next");
   }
 
-  /** Does what there is to do. Nobody uses the folder meanwhile. */
+  /** Upgrades the data if necessary. The directory must not be in use. */
   void run() throws IOException {
     Orphan.end(next.resolve("data"));
     if (Files.exists(whole())) {
@@ -77,7 +77,10 @@ final class MajorUpgrade {
     return next.resolve("whole");
   }
 
-  /** Where nothing is kept yet: somebody may have gone back, and does this again. */
+  /**
+   * Returns an unused directory for the old data. One may exist already if the operator downgraded
+   * and is upgrading again.
+   */
   private Path kept(String version) {
     Path old = folder.path().resolve("old-" + version);
     for (int again = 2; Files.exists(old.resolve("data")); again++) {
@@ -148,10 +151,10 @@ final class MajorUpgrade {
         Connection target = connect(to)) {
       Optional<String> schema = schemaOf(source);
       if (schema.isEmpty()) {
-        return; // its first start was cut off
+        return; // the first start was interrupted
       }
-      // As it was, so that whatever a new release does to the schema comes after this, and can be
-      // repeated.
+      // Recreate the source's schema version, so that the new release's migrations run afterwards
+      // and can be repeated.
       Flyway.configure()
           .dataSource(to.jdbcUrl(), to.user(), to.password())
           .locations("classpath:db/migration")
@@ -188,7 +191,7 @@ final class MajorUpgrade {
     return seconds < 60 ? "a minute" : (seconds / 60 + 1) + " minutes";
   }
 
-  /** Says from time to time how far it is. */
+  /** Logs the progress periodically. */
   private static final class Progress implements LongConsumer {
 
     private final long size;
@@ -208,7 +211,7 @@ final class MajorUpgrade {
     }
   }
 
-  /** Each step may have been done by a start before this one. */
+  /** Switches to the new data directory. An earlier start may have completed any of these steps. */
   private void takeOver() throws IOException {
     Path made = next.resolve("data");
     if (Files.exists(made)) {

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A PostgreSQL that an earlier server left running on a data folder. */
+/** Terminates a PostgreSQL process that an earlier server left running in a data directory. */
 public final class Orphan {
 
   private static final Logger LOG = LoggerFactory.getLogger(Orphan.class);
@@ -22,14 +22,13 @@ public final class Orphan {
   private Orphan() {}
 
   /**
-   * Ends it, if there is one: fast first, then at once. Only for whoever holds the lock of the
-   * folder.
+   * Terminates the process, if there is one: first with a fast shutdown, then with an immediate
+   * one. The caller must hold the directory's lock.
    *
-   * <p>PostgreSQL is afraid of its pid file as long as there is any process of that id. So the file
-   * is removed when that is a stranger who merely has the id now, as happens in containers and
-   * after a restart of the machine, or one that has ended and whose parent has not asked for its
-   * exit status yet. It is not removed when there is any doubt: then PostgreSQL decides itself
-   * whether it may start.
+   * <p>PostgreSQL refuses to start while any process has the ID in its PID file. The file is
+   * therefore deleted if an unrelated process has reused the ID, as happens in containers and after
+   * a reboot, or if the process is a zombie. In case of doubt the file is kept, and PostgreSQL
+   * decides whether it can start.
    */
   static void end(Path data) throws IOException {
     Path pidFile = data.resolve("postmaster.pid");
@@ -63,8 +62,8 @@ public final class Orphan {
   }
 
   /**
-   * The server's children notice its death by themselves, within moments, and may write until then.
-   * Without its pid file the next one would not know of them.
+   * Waits for the postmaster's children. They detect its exit within moments but may write until
+   * then, and without the PID file the next postmaster would not know about them.
    */
   private static void awaitChildren(Path data) throws IOException {
     if (!within(PATIENCE, () -> SystemProcess.all("postgres").noneMatch(p -> isIn(p, data)))) {
@@ -76,7 +75,7 @@ public final class Orphan {
     return process.isRunning() && process.worksIn(data) == Place.HERE;
   }
 
-  /** The lines of a file, none when it cannot be read at the moment. */
+  /** Returns the lines of a file, or an empty list if it cannot be read. */
   public static List<String> lines(Path file) {
     try {
       return Files.exists(file) ? Files.readAllLines(file) : List.of();

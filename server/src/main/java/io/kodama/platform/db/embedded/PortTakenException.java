@@ -2,7 +2,7 @@ package io.kodama.platform.db.embedded;
 
 import java.io.IOException;
 
-/** Somebody else took the port between our choice and its use. */
+/** Thrown if another process bound the chosen port before PostgreSQL could. */
 final class PortTakenException extends IOException {
 
   private static final long serialVersionUID = 1L;

@@ -21,14 +21,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files of an embedded PostgreSQL: made, kept to one server, and mended where a copy has lost
- * what is no content: modes, owners and empty folders. Not thread-safe.
+ * The directory of an embedded PostgreSQL. Creates it, locks it for one server, and repairs what
+ * copying tends to lose: permissions, owners and empty directories. Not thread-safe.
  */
 public final class PostgresFolder {
 
   private static final Logger LOG = LoggerFactory.getLogger(PostgresFolder.class);
 
-  /** PostgreSQL starts on no folder that others may write to or look into. */
+  /** PostgreSQL does not start if its data directory is group-writable or accessible to others. */
   private static final Set<PosixFilePermission> REFUSED =
       PosixFilePermissions.fromString("----w-rwx");
 
@@ -39,7 +39,7 @@ public final class PostgresFolder {
   private static final Set<PosixFilePermission> PROGRAM =
       PosixFilePermissions.fromString("rwxr-xr-x");
 
-  /** What PostgreSQL needs and may leave empty; archives and object stores drop such folders. */
+  /** Required directories that may be empty. Archives and object stores drop such directories. */
   private static final List<String> OFTEN_EMPTY =
       List.of(
           "pg_commit_ts",
@@ -62,8 +62,10 @@ public final class PostgresFolder {
   private final Optional<List<String>> asOwner;
 
   /**
-   * @param asOwner how we, who are root, run programs as the owner; nothing when there is no need
-   *     to
+   * Creates an instance.
+   *
+   * @param asOwner the command prefix with which root runs programs as the owner; empty if none is
+   *     needed
    */
   private PostgresFolder(Path path, FileOwner owner, Optional<List<String>> asOwner) {
     this.path = path;
@@ -71,7 +73,7 @@ public final class PostgresFolder {
     this.asOwner = asOwner;
   }
 
-  /** Makes what is not there. */
+  /** Opens the directory, creating it if necessary. */
   public static PostgresFolder in(Path dataFolder) throws IOException {
     Path folder = Files.createDirectories(dataFolder.toAbsolutePath().normalize());
     Path data = folder.resolve("postgres").resolve("data");
@@ -93,7 +95,7 @@ public final class PostgresFolder {
     return path.resolve("data");
   }
 
-  /** Exists once {@link #data} is complete. */
+  /** Returns the marker file that exists once {@link #data} is complete. */
   Path initialised() {
     return path.resolve("initialised");
   }
@@ -102,15 +104,15 @@ public final class PostgresFolder {
     return path.resolve("password");
   }
 
-  /** What stands before a command of PostgreSQL, see {@link Unprivileged}. */
+  /** Returns the prefix for PostgreSQL commands. See {@link Unprivileged}. */
   public List<String> unprivileged() {
     return asOwner.orElseGet(Unprivileged::prefix);
   }
 
   /**
-   * Keeps others off the folder until the channel is closed or our process ends.
+   * Locks the directory until the channel is closed or this process exits.
    *
-   * @throws DataFolderInUseException when somebody has it
+   * @throws DataFolderInUseException if it is already locked
    */
   FileChannel lock() throws IOException {
     FileChannel channel =
@@ -127,7 +129,10 @@ public final class PostgresFolder {
     throw new DataFolderInUseException(path.resolve("..").normalize());
   }
 
-  /** Made once; never half written, or the data folder made with it could not be opened again. */
+  /**
+   * Returns the password, generating it on first use. It is written atomically, because a partial
+   * password would make the database inaccessible.
+   */
   String password() throws IOException {
     Path file = passwordFile();
     if (!Files.exists(file)) {
@@ -143,10 +148,10 @@ public final class PostgresFolder {
   }
 
   /**
-   * Makes everything usable by who runs PostgreSQL.
+   * Repairs ownership and permissions for the user that runs PostgreSQL.
    *
-   * @param bin its programs
-   * @throws UnusableFolderException when programs cannot be run from here at all
+   * @param bin the directory of the PostgreSQL binaries
+   * @throws UnusableFolderException if the file system does not allow executing programs
    */
   void mend(Path bin) throws IOException {
     giveToOwner();
@@ -163,8 +168,8 @@ public final class PostgresFolder {
   }
 
   /**
-   * What we, as root, have written here is to be the owner's, who comes next. Not while PostgreSQL
-   * runs.
+   * Transfers the files that root created to the directory's owner. Must not be called while
+   * PostgreSQL is running.
    */
   void giveToOwner() throws IOException {
     if (asOwner.isPresent()) {
@@ -172,7 +177,7 @@ public final class PostgresFolder {
     }
   }
 
-  /** The same for what lies beside the data, at any time. */
+  /** Transfers only the files next to the data directory to its owner. Safe at any time. */
   void giveLogsToOwner() throws IOException {
     if (asOwner.isPresent()) {
       try (Stream<Path> files = Files.list(path)) {

@@ -11,25 +11,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What one run of a program of PostgreSQL has written to its log, which holds others' lines too.
+ * The lines that one run of a PostgreSQL program wrote to a log file that other runs share.
  *
- * @param begin the length of the file when the run began
+ * @param begin the length of the file when the run started
  */
 record PostgresLog(Path file, long begin) {
 
-  /** What is read of it at most: the reason stands at the beginning. */
+  /** The maximum number of bytes to read. The cause of a failure is near the start. */
   private static final int MOST = 256 * 1024;
 
-  /** A line's severity and text, whatever stands before them. */
+  /** Captures a line's severity and text, after any prefix. */
   private static final Pattern LINE =
       Pattern.compile("(?:.*? )?(FATAL|PANIC|ERROR|error|DETAIL|detail): +(.*)");
 
-  /** The log of a run that begins now. */
+  /** Returns the log of a run that starts now. */
   static PostgresLog of(Path file) throws IOException {
     return new PostgresLog(file, Files.exists(file) ? Files.size(file) : 0);
   }
 
-  /** Why it ended: the first thing that was fatal, or else the last that was said. */
+  /** Returns the reason for the exit: the first error, or otherwise the last line. */
   String reason() {
     List<String> lines = lines();
     for (int i = 0; i < lines.size(); i++) {
@@ -41,7 +41,7 @@ record PostgresLog(Path file, long begin) {
     return lines.isEmpty() ? "it says nothing" : lines.getLast();
   }
 
-  /** Whether it ended because somebody else had taken its port. */
+  /** Returns whether the program exited because its port was in use. */
   boolean saysPortTaken() {
     return lines().stream().anyMatch(line -> line.contains("could not bind"));
   }

@@ -13,13 +13,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One run of a PostgreSQL server as our child, that does not outlive us and that hears no signal of
- * our terminal. Not thread-safe.
+ * One run of a PostgreSQL server as a child process. It does not outlive this process and receives
+ * no signals from the terminal. Not thread-safe.
  *
- * <p>A small shell stands between: it holds the reading end of a pipe whose writing end is ours.
- * When we go, even by {@code kill -9}, the pipe ends and the shell asks for a fast shutdown. Ctrl-C
- * and the like reach neither it nor the server, which has a session of its own, so that we can
- * finish our work before the database goes.
+ * <p>A small shell script supervises it and holds the read end of a pipe from this process. When
+ * this process exits, even by {@code kill -9}, the pipe closes and the shell requests a fast
+ * shutdown. The shell ignores Ctrl-C and similar signals, and the server runs in its own session,
+ * so Kodama can finish its work before the database stops.
  */
 final class PostgresProcess {
 
@@ -52,18 +52,18 @@ final class PostgresProcess {
   }
 
   /**
-   * Starts the server of a folder and waits until it takes connections.
+   * Starts the server and waits until it accepts connections.
    *
-   * @param folder holds {@code data} and gets {@code postgres.log}
-   * @param unprivileged what stands before the command, see {@link Unprivileged}
-   * @throws PortTakenException when another port may do
+   * @param folder contains {@code data} and receives {@code postgres.log}
+   * @param unprivileged the command prefix; see {@link Unprivileged}
+   * @throws PortTakenException if the port is in use; another port may work
    */
   static PostgresProcess start(Path folder, Path bin, List<String> unprivileged, int port)
       throws IOException {
     return start(folder, bin, unprivileged, port, List.of());
   }
 
-  /** Starts the server with {@code name=value} settings that replace the usual ones. */
+  /** Starts the server with {@code name=value} settings that override the defaults. */
   static PostgresProcess start(
       Path folder, Path bin, List<String> unprivileged, int port, List<String> overrides)
       throws IOException {
@@ -90,7 +90,10 @@ final class PostgresProcess {
     return started;
   }
 
-  /** Durable whatever happens, and modest: it shares a laptop. */
+  /**
+   * Returns settings for full durability with modest resource use, since the server may share a
+   * laptop.
+   */
   static List<String> settings(int port, String system) {
     List<String> settings =
         new ArrayList<>(
@@ -116,7 +119,7 @@ final class PostgresProcess {
     return settings;
   }
 
-  /** What the server writes as the eighth line of its pid file when it takes connections. */
+  /** Returns whether the eighth line of the PID file shows that the server accepts connections. */
   static boolean isReady(List<String> pidFile) {
     return pidFile.size() >= 8 && pidFile.get(7).strip().equals("ready");
   }
@@ -145,16 +148,16 @@ final class PostgresProcess {
         "it was not ready after %d s (%s)".formatted(START_TIMEOUT.toSeconds(), log.reason()));
   }
 
-  /** Waits until the server has ended, by itself or because it was stopped. */
+  /** Waits until the server has exited for any reason. */
   void awaitEnd() throws InterruptedException {
     shell.waitFor();
   }
 
-  /** Fast shutdown; returns when the server has ended. Idempotent. */
+  /** Performs a fast shutdown and returns when the server has exited. Idempotent. */
   void stop() {
     try {
-      // The shell may be gone before the server when somebody killed it; whoever starts next on
-      // this folder ends what is left then.
+      // If the shell was killed, the server may outlive it. The next start in this directory then
+      // terminates the server.
       shell.getOutputStream().close();
     } catch (IOException e) {
       LOG.debug("the pipe to PostgreSQL was closed already", e);

@@ -6,12 +6,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** How to reach the PostgreSQL of a data folder whose server runs. */
+/** The connection details of a running embedded PostgreSQL. */
 public record RunningPostgres(String jdbcUrl, String user, String password) {
 
   static final String USER = "kodama";
 
-  /** Nothing while it does not run, or does not take connections yet. */
+  /**
+   * Returns the details for a data directory, or empty if its database is not accepting
+   * connections.
+   */
   public static Optional<RunningPostgres> find(Path dataFolder) throws IOException {
     Path folder = dataFolder.resolve("postgres");
     List<String> lines = Orphan.lines(folder.resolve("data").resolve("postmaster.pid"));
@@ -26,7 +29,7 @@ public record RunningPostgres(String jdbcUrl, String user, String password) {
     return new RunningPostgres("jdbc:postgresql://127.0.0.1:" + port + "/postgres", USER, password);
   }
 
-  /** Without the password. */
+  /** Omits the password. */
   @Override
   public String toString() {
     return "RunningPostgres[" + jdbcUrl + "]";

@@ -7,17 +7,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A process of this machine, whoever's it is and whether we may look into it or not. What {@code
- * /proc} tells is used where there is one: it alone knows that a process has ended whose parent has
- * not collected it yet (proc_pid_stat(5)).
+ * A process on this machine, regardless of its owner and of whether it can be inspected. Uses
+ * {@code /proc} where available, because only that identifies zombie processes (proc_pid_stat(5)).
  */
 record SystemProcess(ProcessHandle handle) {
 
-  /** Where a process works. */
+  /** A process's working directory relative to a given directory. */
   enum Place {
     HERE,
     ELSEWHERE,
-    /** Another user's. */
+    /** The process belongs to another user. */
     UNKNOWN
   }
 
@@ -25,7 +24,7 @@ record SystemProcess(ProcessHandle handle) {
     return ProcessHandle.of(pid).map(SystemProcess::new);
   }
 
-  /** Those of a program that can be seen. */
+  /** Returns the visible processes that may be running a program. */
   static Stream<SystemProcess> all(String program) {
     return ProcessHandle.allProcesses()
         .map(SystemProcess::new)
@@ -36,18 +35,21 @@ record SystemProcess(ProcessHandle handle) {
     return handle.pid();
   }
 
-  /** False also for a zombie. */
+  /** Returns false for an exited process, including a zombie. */
   boolean isRunning() {
     if (!handle.isAlive()) {
       return false;
     }
     String stat = read("stat");
-    // After the name, which may hold anything.
+    // The state follows the command name, which may contain any character.
     String state = stat.substring(stat.lastIndexOf(')') + 1).strip();
     return !state.startsWith("Z") && !state.startsWith("X");
   }
 
-  /** Whether it runs a program of that name; true when that cannot be known. */
+  /**
+   * Returns whether the process runs a program with this name, or true if that cannot be
+   * determined.
+   */
   boolean mayBe(String program) {
     String name = read("comm").strip();
     return name.isEmpty()
@@ -55,7 +57,10 @@ record SystemProcess(ProcessHandle handle) {
         : name.equals(program);
   }
 
-  /** PostgreSQL works in its data folder, whatever name of it was given to it. */
+  /**
+   * Compares the working directory with a directory. PostgreSQL runs in its data directory,
+   * regardless of the path that it was given.
+   */
   Place worksIn(Path folder) {
     Path working = proc("cwd");
     try {
@@ -78,7 +83,7 @@ record SystemProcess(ProcessHandle handle) {
     try {
       return Files.readString(proc(name));
     } catch (IOException e) {
-      return ""; // there is no /proc, or it has ended just now
+      return ""; // there is no /proc, or the process has just exited
     }
   }
 }

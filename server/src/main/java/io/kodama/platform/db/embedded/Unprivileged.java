@@ -8,21 +8,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What stands before a command of PostgreSQL when we are root, because PostgreSQL refuses to run as
- * root.
+ * Builds the command prefix that drops root privileges, because PostgreSQL refuses to run as root.
  */
 final class Unprivileged {
 
   /**
-   * A user namespace without any mapping. In it PostgreSQL sees itself, and all our files, as
-   * nobody; to the kernel it is still root outside, so that it reaches a data folder that only root
-   * may open.
+   * A user namespace without mappings. Inside it, PostgreSQL and all files appear to belong to
+   * {@code nobody}. To the kernel the process is still root, so it can access a data directory that
+   * only root may open.
    */
   private static final List<String> NAMESPACE = List.of("unshare", "-U");
 
   /**
-   * Where there are no namespaces to be had, as in most containers: really nobody, whom no
-   * permissions of files keep out.
+   * The fallback where namespaces are unavailable, as in most containers: run as {@code nobody},
+   * with the capability to bypass file permissions.
    */
   private static final List<String> NOBODY =
       List.of(
@@ -30,22 +29,25 @@ final class Unprivileged {
           "--reuid=65534",
           "--regid=65534",
           "--clear-groups",
-          "--securebits=+no_setuid_fixup", // or access(2) would not heed the capability
+          "--securebits=+no_setuid_fixup", // otherwise access(2) ignores the capability
           "--inh-caps=+dac_override",
           "--ambient-caps=+dac_override");
 
-  /** The first that works is taken. */
+  /** The first prefix that works is used. */
   static final List<List<String>> WAYS = List.of(NAMESPACE, NOBODY);
 
   private Unprivileged() {}
 
-  /** Whether we are root. */
+  /** Returns whether this process runs as root on Linux. */
   static boolean isNeeded() {
     return "root".equals(System.getProperty("user.name"))
         && System.getProperty("os.name", "").startsWith("Linux");
   }
 
-  /** Nothing when we are not root. Asks the system, which takes some milliseconds. */
+  /**
+   * Returns the prefix, which is empty if this process is not root. Runs a test command, which
+   * takes a few milliseconds.
+   */
   static List<String> prefix() {
     return isNeeded()
         ? WAYS.stream().filter(way -> works(way, "true")).findFirst().orElse(NAMESPACE)
@@ -53,9 +55,9 @@ final class Unprivileged {
   }
 
   /**
-   * How root has PostgreSQL run as the user whose server it is, so that its files stay theirs.
-   * Nothing when that user is root too, has no name, which PostgreSQL asks for, or cannot reach the
-   * folder.
+   * Returns the prefix with which root runs PostgreSQL as the directory's owner, so that the files
+   * keep their owner. Returns empty if the owner is root, has no username (which PostgreSQL
+   * requires) or cannot access the directory.
    */
   static Optional<List<String>> as(FileOwner owner, Path folder) {
     List<String> prefix =

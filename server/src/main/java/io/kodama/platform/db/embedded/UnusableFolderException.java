@@ -3,7 +3,8 @@ package io.kodama.platform.db.embedded;
 import java.io.IOException;
 
 /**
- * The data folder is of no use to PostgreSQL; the message is one sentence that says how to mend it.
+ * Thrown if PostgreSQL cannot use the data directory. The message is one sentence that gives the
+ * fix.
  */
 public final class UnusableFolderException extends IOException {
 

@@ -17,61 +17,61 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node number that is this process's own by an entry in Redis, confirmed twice a second. Any
- * thread; only {@link #current} ever waits, four seconds at most, which is less than PostgreSQL
- * lets a transaction stand still.
+ * A node number leased through a Redis entry and renewed twice a second. Thread-safe. Only {@link
+ * #current} blocks, for at most four seconds, which is less than PostgreSQL allows a transaction to
+ * be idle.
  *
- * <h2>Why no two processes make the same id</h2>
+ * <h2>Why ids are unique across processes</h2>
  *
- * <p>An id holds its time, so two holders of a number harm each other only where the times in their
- * ids overlap. All times below are chosen in {@link Timing}.
+ * <p>An id contains its timestamp, so two holders of a number conflict only if their timestamps
+ * overlap. All durations below are defined in {@link Timing}.
  *
  * <ol>
- *   <li><i>While Redis keeps what it is told.</i> A number is taken only when it has no entry. An
- *       entry lives an hour from its last confirmation; the right ends half an hour after the last
- *       confirmation was <em>asked for</em>, by the monotonic clock of its holder and by its wall
- *       clock, whichever is first (the one stands still while a machine sleeps, the other may be
- *       set). A number that is given up rests for a minute. So between the last time in the ids of
- *       one holder and the first of the next lies half an hour after a crash and a minute after a
- *       close: clocks of nodes may differ by as much, counting what a clock was set back while
- *       {@link io.kodama.platform.ids.IdGenerator} went on.
- *   <li><i>A holder that stood still</i> (garbage collection, SIGSTOP, a sleeping machine) finds
- *       its right ended. It holds the number again only when Redis still has <em>its</em> entry, in
- *       which case nobody else has had one. {@link io.kodama.platform.ids.NodeNumber.Right} tells
- *       why a pause between the check and the use of an id does no harm.
- *   <li><i>When Redis was emptied</i>, by a command, a restart or a failover, whoever holds a right
- *       enters its number again with the next confirmation, within three and a half seconds even if
- *       that waits for a timeout and a new connection. Whoever takes a number from a Redis that was
- *       not there a minute ago must leave it unused for five, and then must find its entry
- *       untouched; if it was lost meanwhile, it begins again. A holder may only enter its number
- *       again while its right lasts, and extends it only if the answer comes before it ends.
- *   <li><i>What remains:</i> Redis is emptied, a holder cannot reach it for five seconds and more,
- *       another process can, and picks that holder's number of 1,024 at random. Both then make ids
- *       under it, until the first reaches Redis, at most half an hour. Or a number that was a
- *       crashed holder's is picked after Redis was emptied, by a node whose clock is five seconds
- *       behind. What then repeats, the database refuses: {@code UNIQUE (message_id)}, after which
- *       the batch is run again with other ids, and the primary keys of rooms, users and token
- *       families, where the request fails. No repeated id is ever stored.
+ *   <li><i>Redis keeps its data.</i> A number is acquired only if it has no entry. An entry expires
+ *       an hour after its last renewal. The lease expires half an hour after the last renewal was
+ *       <em>requested</em>, by the holder's monotonic clock or its wall clock, whichever comes
+ *       first (the former stops while a machine sleeps, the latter can be set). A released number
+ *       stays reserved for a minute. The last timestamp of one holder and the first of the next are
+ *       therefore half an hour apart after a crash and a minute apart after a close. Node clocks
+ *       may differ by that much, including any backward adjustment while {@link
+ *       io.kodama.ids.IdGenerator} was running.
+ *   <li><i>A holder pauses</i> (garbage collection, SIGSTOP, a sleeping machine) and finds its
+ *       lease expired. It regains the number only if Redis still has <em>its</em> entry, in which
+ *       case no other process has held it. {@link io.kodama.ids.NodeNumber.Right} explains why a
+ *       pause between the check and the use of an id is harmless.
+ *   <li><i>Redis loses its data</i> through a command, a restart or a failover. Each lease holder
+ *       registers its number again with the next renewal, within three and a half seconds even if
+ *       that requires a timeout and a new connection. A process that acquires a number from a Redis
+ *       whose data is less than a minute old must leave it unused for five seconds and then find
+ *       its entry intact; otherwise it starts over. A holder may register its number again only
+ *       while its lease lasts, and extends the lease only if the response arrives before it
+ *       expires.
+ *   <li><i>Remaining risk.</i> Redis loses its data, a holder cannot reach it for five seconds or
+ *       more, and another process that can reach it randomly picks that holder's number out of
+ *       1,024. Both then generate ids with it until the first reaches Redis, for at most half an
+ *       hour. Or, after Redis lost its data, a node whose clock is five seconds behind picks the
+ *       number of a crashed holder. The database rejects any resulting duplicate: {@code UNIQUE
+ *       (message_id)} causes the batch to be retried with new ids, and the primary keys of rooms,
+ *       users and token families fail the request. A duplicate id is never stored.
  * </ol>
  *
- * <p>The right outlasts an absent Redis by half an hour, so that messages go on being stored. Where
- * that is not enough {@link #current} fails until Redis is back.
+ * <p>The lease survives a Redis outage for half an hour, so that messages continue to be stored.
+ * After that, {@link #current} fails until Redis is back.
  *
- * <p>Keys: {@code kodama:ids:node:<number>}, a string: owner and a random mark; lives an hour from
- * the last confirmation, a minute when not confirmed yet or given up; about 120 bytes. {@code
- * kodama:ids:since}, a string: the milliseconds of Redis' clock at which it was found empty; lives
- * as long as Redis keeps it.
+ * <p>Keys: {@code kodama:ids:node:<number>} is a string of about 120 bytes with the owner and a
+ * random token. It expires an hour after the last renewal, or after a minute if it is unconfirmed
+ * or released. {@code kodama:ids:since} is a string with the Redis time, in milliseconds, at which
+ * Redis was found empty. It does not expire.
  */
 public final class RedisNodeNumber implements NodeNumber {
 
   /**
-   * @param validity of the right, from when its last confirmation was asked for
-   * @param life of an entry, from its last confirmation; well above {@code validity}
-   * @param rest life of an entry that is not confirmed yet or was given up
-   * @param settled how long a Redis must have kept what it has until it is trusted to know all
-   *     holders
-   * @param quarantine how long a number stays unused that comes from a Redis not trusted
-   * @param patience longest wait for a right
+   * @param validity the lease duration, from when the last renewal was requested
+   * @param life the TTL of an entry after a renewal; well above {@code validity}
+   * @param rest the TTL of an unconfirmed or released entry
+   * @param settled how long Redis must have kept its data before it is trusted to know all holders
+   * @param quarantine how long a number from an untrusted Redis stays unused
+   * @param patience the maximum wait for a lease
    */
   record Timing(
       Duration validity,
@@ -99,10 +99,10 @@ public final class RedisNodeNumber implements NodeNumber {
   private static final Duration CONFIRMATION = Duration.ofMillis(500);
 
   /**
-   * An entry of ours in Redis.
+   * This process's entry in Redis.
    *
-   * @param mark unique to each taking
-   * @param usableNanos from when on it may become a right
+   * @param mark a token that is unique to each acquisition
+   * @param usableNanos the earliest time at which the claim may become a lease
    */
   private record Claim(int number, String mark, long usableNanos) {
     String key() {
@@ -145,10 +145,10 @@ public final class RedisNodeNumber implements NodeNumber {
   private boolean closed;
 
   /**
-   * Begins to take a number; does not wait for it.
+   * Starts acquiring a number in the background.
    *
-   * @param redis not closed by this
-   * @param owner the name of this process, for whoever looks into Redis
+   * @param redis not closed by this object
+   * @param owner the process name, stored in Redis for diagnostics
    */
   public RedisNodeNumber(RedisClients redis, String owner) {
     this(redis, owner, Timing.USUAL, System::nanoTime, InstantSource.system());
@@ -210,7 +210,10 @@ public final class RedisNodeNumber implements NodeNumber {
     return now != null && now.isHeld();
   }
 
-  /** The number stays taken for a minute. Best effort: otherwise for an hour. */
+  /**
+   * Releases the number, which stays reserved for a minute. Best effort: on failure, it stays
+   * reserved for an hour.
+   */
   @Override
   public void close() {
     Claim given;
@@ -230,7 +233,7 @@ public final class RedisNodeNumber implements NodeNumber {
     }
   }
 
-  /** Asks for a number, or for the confirmation of the one there is. One question at a time. */
+  /** Acquires a number or renews the current claim. At most one request is in flight. */
   private void ask() {
     Claim standing;
     boolean enterAgain;
@@ -281,7 +284,10 @@ public final class RedisNodeNumber implements NodeNumber {
             });
   }
 
-  /** Under the lock; whether there is a claim to be confirmed now. */
+  /**
+   * Handles the response to an acquisition and returns true if the claim should be confirmed
+   * immediately. Requires the lock.
+   */
   private boolean taken(String mark, List<Object> answer) {
     int number = Math.toIntExact((Long) answer.getFirst());
     boolean none = number < 0;
@@ -329,7 +335,10 @@ public final class RedisNodeNumber implements NodeNumber {
             });
   }
 
-  /** Under the lock; whether to ask for another number now. */
+  /**
+   * Handles the response to a renewal and returns true if another number must be acquired. Requires
+   * the lock.
+   */
   private boolean confirmed(Claim standing, String found, long askedNanos, long askedMillis) {
     return switch (found) {
       case "stands" -> {
@@ -356,7 +365,7 @@ public final class RedisNodeNumber implements NodeNumber {
     };
   }
 
-  /** Extends the right, or begins one where it has ended. */
+  /** Extends the lease, or starts a new one if it has expired. */
   private void hold(int number, long askedNanos, long askedMillis) {
     Held now = right;
     Held extended = now != null && now.isHeld() ? now : new Held(number);

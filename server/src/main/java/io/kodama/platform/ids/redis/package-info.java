@@ -1,4 +1,4 @@
-/** Adapter: the node number of each process, taken and confirmed in Redis. */
+/** Leases the node number of each process in Redis. */
 @NullMarked
 package io.kodama.platform.ids.redis;
 

@@ -26,14 +26,14 @@ import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
 import org.jspecify.annotations.Nullable;
 
-/** E-mail by SMTP, with a connection for each letter. */
+/** Sends email over SMTP, using one connection per email. */
 public final class SmtpCarrier implements Carrier {
 
   private static final String UTF_8 = StandardCharsets.UTF_8.name();
   private static final int CONNECT_MILLIS = 10_000;
   private static final int SILENCE_MILLIS = 20_000;
 
-  /** Answers from here on are for good (RFC 5321, 4.2.1). */
+  /** Reply codes from this value on are permanent failures (RFC 5321, 4.2.1). */
   private static final int PERMANENT = 500;
 
   /** "Authentication required" is a fault of the settings, not of the email (RFC 4954, 6). */
@@ -53,7 +53,7 @@ public final class SmtpCarrier implements Carrier {
   }
 
   /**
-   * @param more properties of the library
+   * @param more additional Jakarta Mail properties
    */
   SmtpCarrier(MailConfig config, Map<String, ?> more, InstantSource clock) {
     this.tokens = config.oauth().map(oauth -> new OAuthTokens(oauth, clock)).orElse(null);
@@ -161,13 +161,13 @@ public final class SmtpCarrier implements Carrier {
     message.setSubject(oneLine(letter.subject()), UTF_8);
     message.setText(letter.text(), UTF_8);
     message.setSentDate(Date.from(Instant.now()));
-    // Nobody's holiday greeting is wanted here (RFC 3834, 5).
+    // Suppresses automatic replies (RFC 3834, 5).
     message.setHeader("Auto-Submitted", "auto-generated");
     message.saveChanges();
     return message;
   }
 
-  /** What people chose must not begin another line of the head. */
+  /** Prevents header injection through user-supplied text. */
   private static String oneLine(String text) {
     return text.replaceAll("[\\p{Cntrl}\\u2028\\u2029]+", " ");
   }
@@ -190,7 +190,9 @@ public final class SmtpCarrier implements Carrier {
     return new Outcome.Later(reason(failure));
   }
 
-  /** The first thing that went wrong with an address stands behind the failure as a whole. */
+  /**
+   * Returns the next cause. The first per-address failure is chained behind the overall failure.
+   */
   private static @Nullable Throwable next(Throwable failure) {
     Throwable next =
         failure instanceof SendFailedException sending ? sending.getNextException() : null;

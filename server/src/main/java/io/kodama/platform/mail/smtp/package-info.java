@@ -1,4 +1,4 @@
-/** E-mail by SMTP. */
+/** Email delivery over SMTP. */
 @NullMarked
 package io.kodama.platform.mail.smtp;
 

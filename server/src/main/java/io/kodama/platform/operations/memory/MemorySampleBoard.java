@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The board of the only process there is. */
+/** The sample registry of a single-process server. */
 public final class MemorySampleBoard implements SampleBoard {
 
   private volatile List<ProcessSample> newest = List.of();

@@ -1,4 +1,4 @@
-/** Adapter: samples within one process. */
+/** Process samples within a single process. */
 @NullMarked
 package io.kodama.platform.operations.memory;
 

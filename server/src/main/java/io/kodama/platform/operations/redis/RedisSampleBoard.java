@@ -26,15 +26,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Samples in Redis.
+ * Shares process samples through Redis.
  *
- * <table>
- * <caption>Keys</caption>
- * <tr><th>key</th><th>type</th><th>life</th><th>size</th></tr>
- * <tr><td>{@code kodama:samples}</td><td>hash: process id → its newest sample, JSON</td>
- * <td>half a minute after the last post; a process that stopped posting is taken out by the next
- * one that reads</td><td>a few kilobytes a process</td></tr>
- * </table>
+ * <table> <caption>Keys</caption>
+ * <tr><th>key</th><th>type</th><th>TTL</th><th>size</th></tr> <tr><td>{@code
+ * kodama:samples}</td><td>hash: process id → its newest sample as JSON</td> <td>30 seconds after
+ * the last write; the next reader removes a process that has stopped publishing</td><td>a few
+ * kilobytes per process</td></tr> </table>
  */
 public final class RedisSampleBoard implements SampleBoard {
 

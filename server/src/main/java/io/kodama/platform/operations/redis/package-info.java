@@ -1,4 +1,4 @@
-/** Adapter: samples of all processes of a cluster. */
+/** Process samples shared across a cluster through Redis. */
 @NullMarked
 package io.kodama.platform.operations.redis;
 

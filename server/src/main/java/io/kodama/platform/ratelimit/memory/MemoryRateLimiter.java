@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
-/** Token buckets in a bounded map; the key unused for longest is forgotten first. Thread-safe. */
+/** Token buckets in a bounded map that evicts the least recently used key. Thread-safe. */
 public final class MemoryRateLimiter implements RateLimiter {
 
   private static final int MAX_KEYS = 100_000;
@@ -28,7 +28,7 @@ public final class MemoryRateLimiter implements RateLimiter {
       };
 
   /**
-   * @param nanoTime {@link System#nanoTime}, or a test's clock
+   * @param nanoTime {@link System#nanoTime}, or a test clock
    */
   public MemoryRateLimiter(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;

@@ -1,4 +1,4 @@
-/** Adapter: rate limits within one process. */
+/** In-memory adapter for rate limits within one process. */
 @NullMarked
 package io.kodama.platform.ratelimit.memory;
 

@@ -13,15 +13,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Token buckets in Redis, filled by Redis' own clock, so that the clocks of the processes do not
- * matter; one round trip a decision. Thread-safe.
+ * Token buckets in Redis. Buckets refill by the Redis clock, so clock skew between processes has no
+ * effect. Each decision takes one round trip. Thread-safe.
  *
- * <p>Keys: {@code kodama:limit:<key>}, a string {@code <permits there> <microseconds when>}, about
- * 120 bytes besides the key. It expires when the bucket would be full again, which is what no key
- * means; who is refused changes nothing.
+ * <p>Each bucket is a string {@code <available permits> <timestamp in microseconds>} under {@code
+ * kodama:limit:<key>}, about 120 bytes plus the key. It expires when the bucket would be full
+ * again, because a missing key means a full bucket. A rejected request writes nothing.
  *
- * <p>While Redis is away, or takes more than two seconds, everything is allowed: a limit protects
- * against abuse, and is not worth to lock everybody out. Said once in the log for each outage.
+ * <p>The limiter fails open while Redis is unavailable or takes more than two seconds, because
+ * abuse protection does not justify locking out all users. Each outage is logged once.
  */
 public final class RedisRateLimiter implements RateLimiter {
 
@@ -33,7 +33,7 @@ public final class RedisRateLimiter implements RateLimiter {
   private final AtomicBoolean away = new AtomicBoolean();
 
   /**
-   * @param redis not closed by this
+   * @param redis not closed by this class
    */
   public RedisRateLimiter(RedisClients redis) {
     this.redis = redis;

@@ -1,4 +1,4 @@
-/** Adapter: rate limits that count for the whole system, kept in Redis. */
+/** Redis adapter for system-wide rate limits. */
 @NullMarked
 package io.kodama.platform.ratelimit.redis;
 

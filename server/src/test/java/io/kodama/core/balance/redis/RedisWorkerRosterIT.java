@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Requires(Program.REDIS)
 class RedisWorkerRosterIT extends WorkerRosterContractTest {
 
-  /** So long that no entry expires in real time. */
+  /** Long enough that no entry expires in real time. */
   private static final Duration HEARTBEAT = Duration.ofHours(1);
 
   private static RedisServer server;
@@ -35,7 +35,7 @@ class RedisWorkerRosterIT extends WorkerRosterContractTest {
   private final ManualTime time = new ManualTime();
   private final List<Node> nodes = new ArrayList<>();
 
-  /** A process as far as the roster goes. */
+  /** A simulated process with its own Redis clients and worker registry. */
   private record Node(RedisClients redis, RedisWorkerRoster roster) {
 
     Set<String> live() {

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Stands between a client and Redis, and can lose the far half of its connections without a word to
- * the near half, as a firewall that forgets does.
+ * A TCP proxy between a client and Redis that can drop the Redis side of its connections without
+ * closing the client side, like a firewall that loses its state.
  */
 final class DeafProxy implements AutoCloseable {
 
@@ -25,12 +25,12 @@ final class DeafProxy implements AutoCloseable {
     Thread.ofVirtual().start(this::accept);
   }
 
-  /** Leads to what another address leads to, through this. */
+  /** Rewrites a Redis URI to go through this proxy. */
   String instead(String uri) {
     return uri.replace(":" + redisPort, ":" + listening.getLocalPort());
   }
 
-  /** From now on clients are not answered on the connections that they have. */
+  /** Silently drops all existing connections, so that their clients receive no further replies. */
   void loseAll() throws IOException {
     for (Socket one : far) {
       one.close();
@@ -48,7 +48,7 @@ final class DeafProxy implements AutoCloseable {
         Thread.ofVirtual().start(() -> pump(redis, client));
       }
     } catch (IOException closed) {
-      // The test is over.
+      // The proxy was closed.
     }
   }
 
@@ -63,7 +63,7 @@ final class DeafProxy implements AutoCloseable {
         }
       }
     } catch (IOException lost) {
-      // That is what this is for: the other half is not told.
+      // Expected. The other side is deliberately left open.
     }
   }
 

@@ -96,7 +96,7 @@ class EnvelopeTest {
     return message.with(placement, mentions).withButtons(buttons);
   }
 
-  /** The room and the number of messages of each run, as the version before reads them. */
+  /** The previous version reads only the room and the message count of each run. */
   @Test
   void shouldHideItInRunsWithoutMessages() {
     Message named = message(ROOM, 1, "").with(Placement.PLAIN, List.of(new Mention(0, 4, null)));

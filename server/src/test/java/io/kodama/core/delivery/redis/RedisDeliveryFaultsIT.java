@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two gateways and two publishers, each with a way of its own to a Redis that has troubles. */
+/** Tests two gateways and two publishers, each with its own connections, under Redis faults. */
 @Tag("system")
 @Requires(Program.REDIS)
 class RedisDeliveryFaultsIT {
@@ -51,7 +51,7 @@ class RedisDeliveryFaultsIT {
   private static final List<RoomId> ROOMS = rooms(1, 2_001);
   private static final RoomId OWN_ROOM = new RoomId(5_000);
 
-  /** The periods of the tasks of an inbox and of a publisher, to run one without the other. */
+  /** The task periods of an inbox and of a publisher, used to run one without the other. */
   private static final Duration INBOX_PERIOD = Duration.ofMillis(500);
 
   private static final Duration PUBLISHER_PERIOD = Duration.ofMillis(200);
@@ -300,7 +300,10 @@ class RedisDeliveryFaultsIT {
     assertThat(receiver.losses).hasValue(0);
   }
 
-  /** Both gateways hear both publishers, in any room, and changes are applied. */
+  /**
+   * Asserts that both gateways receive hints from both publishers in any room, and that changes are
+   * applied.
+   */
   private void shouldHearAgain() {
     redis.awaitReady(inbox, otherInbox);
     redis.time.runUntil(() -> delivery.receivesReplies() && otherDelivery.receivesReplies());
@@ -314,7 +317,9 @@ class RedisDeliveryFaultsIT {
     soon().until(() -> receiver.messages().size() == 4 && otherReceiver.messages().size() == 4);
   }
 
-  /** Waits until both gateways have received a change, and so everything published before it. */
+  /**
+   * Waits until both gateways have received a change, and therefore everything published before it.
+   */
   private void applyChange(RedisDelivery publisher, RoomChange change) {
     CompletableFuture<Void> changed = publisher.changed(change).toCompletableFuture();
     soon().until(() -> receiver.heard.contains(change) && otherReceiver.heard.contains(change));
@@ -322,7 +327,9 @@ class RedisDeliveryFaultsIT {
     join(changed);
   }
 
-  /** What Redis had of the first gateway's rooms when it was first told of a loss. */
+  /**
+   * Captures the rooms registered in Redis for the first gateway when it reports its first loss.
+   */
   private AtomicReference<Set<RoomId>> registeredWhenLossIsTold() {
     AtomicReference<Set<RoomId>> registered = new AtomicReference<>();
     List<RoomId> asked = new ArrayList<>(ROOMS);

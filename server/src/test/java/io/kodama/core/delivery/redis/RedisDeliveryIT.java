@@ -238,14 +238,17 @@ class RedisDeliveryIT extends DeliveryContractTest {
     soon().until(() -> redis.registered(all, GATEWAY).equals(held));
   }
 
-  /** Each thread has rooms of its own; every third is held in the end. */
+  /**
+   * Randomly subscribes to and unsubscribes from this thread's rooms. Every third room ends up
+   * subscribed.
+   */
   private void flip(List<RoomId> all, int thread) {
     RandomGenerator random = RandomGeneratorFactory.getDefault().create(thread);
     List<RoomId> mine = all.stream().filter(room -> room.value() % 4 == thread).toList();
     for (int i = 0; i < 500; i++) {
       RoomId room = mine.get(random.nextInt(mine.size()));
       if (i % 20 == 0) {
-        redis.own.send(commands -> commands.scriptFlush()); // costs the next call a second attempt
+        redis.own.send(commands -> commands.scriptFlush()); // Forces the next call to retry.
       }
       if (random.nextBoolean()) {
         inbox.subscribe(List.of(room));
@@ -380,7 +383,7 @@ class RedisDeliveryIT extends DeliveryContractTest {
     return other;
   }
 
-  /** A lease that stands while the test runs. */
+  /** Adds a lease that outlasts the test. */
   private static void lease(long address) {
     redis
         .own

@@ -19,10 +19,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** A Redis for one test class, and a way of its own to look into it. */
+/** A Redis server for one test class, with separate clients for inspecting it. */
 final class TestRedis implements AutoCloseable {
 
-  /** So long that no lease expires in real time. */
+  /** Long enough that no lease expires in real time. */
   static final Duration LEASE = Duration.ofHours(1);
 
   final ManualTime time = new ManualTime();
@@ -36,7 +36,7 @@ final class TestRedis implements AutoCloseable {
     own = time.connect(server.uri());
   }
 
-  /** Another process' way to it, closed at the end of the test. */
+  /** Returns new clients, as another process would have. They are closed at the end of the test. */
   RedisClients clients() {
     return closing(time.connect(server.uri()));
   }
@@ -68,7 +68,7 @@ final class TestRedis implements AutoCloseable {
     return one;
   }
 
-  /** Ends a test: closes what it opened, the last first, and empties Redis. */
+  /** Cleans up after a test: closes its resources in reverse order and flushes Redis. */
   void reset() throws Exception {
     server.resume();
     while (!open.isEmpty()) {
@@ -87,7 +87,7 @@ final class TestRedis implements AutoCloseable {
     own.send(commands -> commands.flushall()).join();
   }
 
-  /** The gateways that are registered for a room, and live or not. */
+  /** Returns the gateways registered for a room, whether live or not. */
   Set<Address> holders(RoomId room) {
     return own.send(commands -> commands.smembers(Keys.ROOM + room)).join().stream()
         .map(RedisClients::text)
@@ -95,7 +95,7 @@ final class TestRedis implements AutoCloseable {
         .collect(Collectors.toSet());
   }
 
-  /** Which of these rooms are registered for a gateway. */
+  /** Returns the subset of the rooms that is registered for the gateway. */
   Set<RoomId> registered(List<RoomId> rooms, String gatewayId) {
     byte[] address = Address.of(gatewayId).toString().getBytes(US_ASCII);
     var asked =
@@ -119,7 +119,7 @@ final class TestRedis implements AutoCloseable {
     own.send(commands -> commands.sadd(Keys.ROOM + room, members)).join();
   }
 
-  /** Waits until the inbox can be relied on. */
+  /** Waits until all the inboxes are ready. */
   void awaitReady(DeliveryInbox... inboxes) {
     time.runUntil(() -> Arrays.stream(inboxes).allMatch(DeliveryInbox::isReady));
   }

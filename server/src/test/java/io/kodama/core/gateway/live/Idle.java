@@ -12,19 +12,19 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A connection to which nothing else is written. */
+/** A connection without any other outbound traffic. */
 record Idle(EmbeddedChannel channel, SocketWriter writer) implements Outlet {
 
   Idle(EmbeddedChannel channel) {
     this(channel, new SocketWriter(channel));
   }
 
-  /** When its loop wrote a message: long ago. */
+  /** Returns a time long ago, as the last time that the event loop wrote a message. */
   static long lastWriteNanos() {
     return System.nanoTime() - TimeUnit.HOURS.toNanos(1);
   }
 
-  /** What it was told since it was asked last, after all rounds. */
+  /** Runs all pending rounds, and returns what was written since the last call. */
   String written() {
     for (int round = 0; round < 10; round++) {
       channel.runPendingTasks();

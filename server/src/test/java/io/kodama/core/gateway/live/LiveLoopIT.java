@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** On a real event loop, which runs all its tasks before it looks at its sockets again. */
+/** Uses a real event loop, which runs all its tasks before it polls its sockets again. */
 class LiveLoopIT {
 
   private static final int VIEWERS = 400;
@@ -70,7 +70,7 @@ class LiveLoopIT {
         .channel();
   }
 
-  /** The sender writes when the first of these is flushed. */
+  /** Returns a slow channel. The sender writes when the first such channel is flushed. */
   private EmbeddedChannel slowSocket(Socket sender) {
     return new EmbeddedChannel(
         new ChannelOutboundHandlerAdapter() {

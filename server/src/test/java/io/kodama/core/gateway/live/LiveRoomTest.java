@@ -60,7 +60,7 @@ class LiveRoomTest {
       room.hear(event("flood", i + "x".repeat(3_000)));
     }
     room.hear(last("price", "1"));
-    channel.runPendingTasks(); // a round tells a part of it
+    channel.runPendingTasks(); // One round sends part of the events.
     room.leave(gone, loop);
     channel.flush();
     channel.releaseOutbound();
@@ -73,7 +73,7 @@ class LiveRoomTest {
         .doesNotContain("flood", "heart", "price=1");
   }
 
-  /** A room that was watched until a moment ago is still heard. */
+  /** A room that was watched until a moment ago still receives events. */
   @Test
   void shouldTellAllThatItKeepsWhenSomeOfItWasHeardBeforeItWasKnown() {
     room.hear(last("price", "1"));

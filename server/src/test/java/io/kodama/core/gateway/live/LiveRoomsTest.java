@@ -27,7 +27,7 @@ class LiveRoomsTest {
   private final LiveRooms rooms =
       new LiveRooms(bus, LiveRoomTest.LIMITS, Duration.ofDays(1), InstantSource.system());
 
-  /** Says at once how a room stands, but for one, which holds up the others. */
+  /** Returns room snapshots immediately, except for one room, which blocks the others. */
   private static final class SlowBus implements LiveBus {
 
     final CountDownLatch asked = new CountDownLatch(1);
@@ -68,7 +68,7 @@ class LiveRoomsTest {
     public void close() {}
   }
 
-  /** A connection with an event loop of its own. */
+  /** A connection with its own event loop. */
   private final class Guest {
 
     final EmbeddedChannel channel = new EmbeddedChannel();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** On a real socket with little room. */
+/** Uses a real socket with small buffers. */
 @EnabledOnOs(OS.LINUX)
 class SocketWriterIT {
 

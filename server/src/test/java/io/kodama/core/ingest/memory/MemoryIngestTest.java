@@ -46,7 +46,7 @@ class MemoryIngestTest extends IngestContractTest {
 
   @Override
   protected void stall() {
-    // Nobody reads, so nothing is committed.
+    // Without a reader, nothing is committed.
   }
 
   @Test

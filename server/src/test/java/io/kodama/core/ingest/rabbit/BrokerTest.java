@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class BrokerTest {
 
-  /** A worker would wait for as long as the system looks for the name of a node that is gone. */
+  /** Otherwise a worker would block for as long as the DNS lookup of a removed node takes. */
   @Test
   void shouldNotWaitForANodeWhoseNameNobodyAnswersFor() throws Exception {
     CountDownLatch answer = new CountDownLatch(1);
@@ -72,7 +72,7 @@ class BrokerTest {
         }
       }
     } catch (IOException e) {
-      // the test is over
+      // The server socket was closed.
     }
   }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Drafts are four bytes: their number. */
+/** Each test draft is four bytes that encode its number. */
 class ConfirmWindowTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -222,10 +222,10 @@ class ConfirmWindowTest {
     assertThat(window.next()).isNull();
   }
 
-  /** What may happen to a window, in any order. */
+  /** The events that can happen to a window, in any order. */
   enum Step {
     APPEND,
-    /** Into the broker, or in vain. */
+    /** The frame may or may not reach the broker. */
     PUBLISH,
     CONFIRM,
     REFUSE,

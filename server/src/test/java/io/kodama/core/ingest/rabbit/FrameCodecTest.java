@@ -84,7 +84,7 @@ class FrameCodecTest {
     assertThat(FrameCodec.decode(frame)).isEqualTo(new Decoded.Unreadable("unknown version 2"));
   }
 
-  /** Servers of other versions, and frames in the queues, hold to these very bytes. */
+  /** Servers of other versions and frames already in the queues depend on these exact bytes. */
   @Test
   void shouldKeepItsForm() {
     Draft withOrigin =
@@ -115,7 +115,10 @@ class FrameCodecTest {
     assertThat(FrameCodec.decode(frame)).isEqualTo(new Decoded.Drafts(List.of(withOrigin)));
   }
 
-  /** The version before reads a draft up to its origin: it takes this one for a plain message. */
+  /**
+   * The previous version reads a draft only up to its origin, so it treats this one as a plain
+   * message.
+   */
   @Test
   void shouldSayBehindTheOriginWhatAMessageAnswers() {
     Draft plain = draft(ROOM, 1);
@@ -152,7 +155,7 @@ class FrameCodecTest {
         .isEqualTo(new Decoded.Drafts(List.of(draft(ROOM, 1), draft(ROOM, 2))));
   }
 
-  /** A server that knows no buttons reads what stands before them. */
+  /** A server without button support reads only the fields before them. */
   @Test
   void shouldSayLastWhichButtonsAMessageHas() {
     Draft plain = draft(ROOM, 1);
@@ -212,7 +215,7 @@ class FrameCodecTest {
         random.nextBoolean());
   }
 
-  /** Of one to four bytes a character, often empty. */
+  /** Returns random, often empty, text with characters of one to four bytes. */
   private static String someText(Random random) {
     List<String> characters = List.of("a", "é", "木", "😀", "\u0000", "\n");
     return Stream.generate(() -> characters.get(random.nextInt(characters.size())))

@@ -18,12 +18,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster of three, of which any one may die. */
+/** Tests a three-node RabbitMQ cluster, which must tolerate the loss of any node. */
 @Tag("system")
 @Requires(Program.RABBITMQ)
 class RabbitClusterIT {
 
-  /** As many as nodes, each of which leads one of the queues: any one that dies was a leader. */
+  /** One partition per node. Each node leads one queue, so any node that dies was a leader. */
   private static final int PARTITIONS = 3;
 
   private static final IngestConfig CONFIG =

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What holds when the broker or the network does not. */
+/** Tests the ingest log under broker and network faults. */
 @Tag("system")
 @Requires(Program.RABBITMQ)
 class RabbitFaultsIT {
@@ -319,7 +319,10 @@ class RabbitFaultsIT {
         .toList();
   }
 
-  /** Reads partition 0, across lost readers, up to the draft before a number; each draft once. */
+  /**
+   * Reads partition 0 up to the draft numbered {@code end}, exclusive, reopening lost readers.
+   * Returns each draft once.
+   */
   private List<Draft> firstReadings(int end) throws InterruptedException {
     List<Draft> read = new ArrayList<>();
     long deadline = System.nanoTime() + PATIENCE.toNanos();
@@ -334,7 +337,7 @@ class RabbitFaultsIT {
           }
         }
       } catch (ReaderClosedException e) {
-        Thread.onSpinWait(); // and open another
+        Thread.onSpinWait(); // Open another reader.
       }
     }
     return read;

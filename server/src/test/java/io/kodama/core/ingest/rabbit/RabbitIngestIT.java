@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 @Requires(Program.RABBITMQ)
 class RabbitIngestIT extends IngestContractTest {
 
-  /** A thread of the other adapter, which another test class of this JVM may hold open. */
+  /** A thread of the in-memory log, which another test class in this JVM may keep running. */
   private static final String OF_THE_MEMORY_LOG = "ingest-timeouts";
 
   private static final int PREFETCH = 64;
@@ -359,7 +359,7 @@ class RabbitIngestIT extends IngestContractTest {
     return RabbitIngestLog.connect(urls, CONFIG, PREFETCH, "test", told::add, metrics());
   }
 
-  /** Gauges belong to one log each. */
+  /** Replaces the metrics registry, because each log registers its own gauges. */
   private Metrics metrics() {
     metrics.close();
     metrics = new Metrics();

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The network between a client and the broker, which can fail. */
+/** A TCP proxy between a client and the broker that injects network faults. */
 final class Relay implements AutoCloseable {
 
   /** The payload size, class ID and method ID of an AMQP basic.ack frame. */
@@ -34,18 +34,18 @@ final class Relay implements AutoCloseable {
     Thread.ofVirtual().start(this::accept);
   }
 
-  /** The same address, through this relay. */
+  /** Rewrites a broker URI to go through this proxy. */
   String via(String uri) {
     return uri.replace(":" + target, ":" + server.getLocalPort());
   }
 
-  /** Breaks every connection. */
+  /** Closes every connection. */
   void cut() {
     sockets.forEach(Relay::closeQuietly);
     sockets.clear();
   }
 
-  /** From now on what the broker answers is lost, until {@link #cut}. */
+  /** Drops all data from the broker until {@link #restore}. */
   void loseAnswers() {
     deaf = true;
   }
@@ -60,7 +60,7 @@ final class Relay implements AutoCloseable {
     return rejected;
   }
 
-  /** Answers arrive again on new connections. */
+  /** Closes every connection and stops dropping data from the broker. */
   void restore() {
     cut();
     deaf = false;
@@ -78,7 +78,7 @@ final class Relay implements AutoCloseable {
         connect(server.accept());
       }
     } catch (IOException e) {
-      cut(); // closed
+      cut(); // The proxy was closed.
     }
   }
 
@@ -92,7 +92,7 @@ final class Relay implements AutoCloseable {
       Thread.ofVirtual().start(() -> copy(client, broker, false));
       Thread.ofVirtual().start(() -> copy(broker, client, true));
     } catch (IOException e) {
-      client.close(); // the broker is away
+      client.close(); // The broker is unreachable.
     }
   }
 
@@ -114,7 +114,7 @@ final class Relay implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      closeQuietly(to); // as is the other one
+      closeQuietly(to); // Close the other side as well.
     }
   }
 

@@ -20,7 +20,7 @@ import java.util.List;
  */
 public final class TestBroker {
 
-  /** A step on a channel of its own. */
+  /** An operation that runs on a separate channel. */
   interface Step<T> {
     T on(Channel channel) throws Exception;
   }
@@ -87,7 +87,7 @@ public final class TestBroker {
     return URI.create(uri()).getPort();
   }
 
-  /** As if it had never been used. */
+  /** Deletes the ingest queues, the dead-letter queue and the exchange. */
   void empty(int partitions) throws Exception {
     call(
         channel -> {
@@ -100,7 +100,7 @@ public final class TestBroker {
         });
   }
 
-  /** Everything in the dead-letter queue. */
+  /** Removes and returns all messages in the dead-letter queue. */
   List<GetResponse> dead() throws Exception {
     return call(
         channel -> {

@@ -25,9 +25,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /**
- * Senders of some rooms, who write while a fault is made, and workers, who open a new reader
- * whenever they lose theirs. At the end every draft that was called durable must have been read,
- * and each room's drafts must have been read first in the order written.
+ * Generates load during a fault. Senders write to several rooms, and workers open a new reader
+ * whenever they lose one. At the end, every draft reported as durable must have been read, and the
+ * first reads of each room's drafts must be in write order.
  */
 final class Traffic implements AutoCloseable {
 
@@ -54,7 +54,7 @@ final class Traffic implements AutoCloseable {
     receipts.forEach((room, into) -> senders.add(start(() -> send(room, into))));
   }
 
-  /** Lets the workers begin. */
+  /** Starts the workers. */
   void work() {
     for (int partition = 0; partition < log.partitions(); partition++) {
       int mine = partition;
@@ -62,13 +62,15 @@ final class Traffic implements AutoCloseable {
     }
   }
 
-  /** Waits until so many more drafts are durable. */
+  /** Waits until the given number of additional drafts is durable. */
   void flow(int drafts) {
     int before = durable.get();
     await().atMost(PATIENCE).until(() -> durable.get() >= before + drafts);
   }
 
-  /** Stops sending, waits for the answers, and for what was durable to be read. */
+  /**
+   * Stops sending, waits for the receipts, and verifies that every durable draft was read in order.
+   */
   void endAndCheck() throws InterruptedException {
     sending = false;
     for (Thread sender : senders) {
@@ -83,7 +85,7 @@ final class Traffic implements AutoCloseable {
     assertThat(failures).isEmpty();
   }
 
-  /** Lets everybody go, whatever came of it. */
+  /** Stops all threads without checking the results. */
   @Override
   public void close() {
     sending = false;
@@ -151,7 +153,7 @@ final class Traffic implements AutoCloseable {
           batch.settle(List.of());
         }
       } catch (ReaderClosedException e) {
-        Thread.onSpinWait(); // and open another
+        Thread.onSpinWait(); // Open another reader.
       } catch (InterruptedException e) {
         return;
       }

@@ -33,7 +33,7 @@ class RedisLiveBusIT extends LiveBusContractTest {
   @TempDir private static Path folder;
   private static RedisServer server;
 
-  /** May do what the servers may. */
+  /** Connected as the Redis user that the servers use. */
   private static RedisClients redis;
 
   private static RedisClients admin;
@@ -117,7 +117,8 @@ class RedisLiveBusIT extends LiveBusContractTest {
     bus.publish(List.of(last("price", "1")));
     soon().until(() -> watching.heard().contains("price=1"));
     admin.send(commands -> commands.flushall()).join();
-    // Set by the other server, so that this one finds that it is there, and more than it knew.
+    // Set by the other server, so that this one finds the key present and containing a value it has
+    // not seen.
     other.publish(List.of(last("other", "2"))).toCompletableFuture().join();
     TIME.runUntil(() -> watching.heard().contains("state [other=2] 0"));
   }

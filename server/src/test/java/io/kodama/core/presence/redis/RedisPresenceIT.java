@@ -53,7 +53,7 @@ class RedisPresenceIT extends PresenceContractTest {
   private final RedisClients observer;
   private final List<Node> nodes = new ArrayList<>();
 
-  /** A process as far as presence goes. */
+  /** A simulated process with its own Redis clients and presence instance. */
   private record Node(RedisClients redis, RedisPresence presence) {
 
     void close() {
@@ -61,7 +61,7 @@ class RedisPresenceIT extends PresenceContractTest {
       redis.close();
     }
 
-    /** Falls silent, as a process that is killed. */
+    /** Stops without cleaning up, like a killed process. */
     void die() {
       redis.close();
     }
@@ -117,7 +117,7 @@ class RedisPresenceIT extends PresenceContractTest {
     time.awaitReplies();
   }
 
-  /** Lets one lease period elapse. Only running processes renew their lease meanwhile. */
+  /** Lets one lease period elapse, during which only running processes renew their lease. */
   private void elapseLease() {
     for (int half = 0; half < 2; half++) {
       RedisDeadlines.elapse(observer, Keys.LEASES, LEASE.dividedBy(2));
@@ -125,7 +125,7 @@ class RedisPresenceIT extends PresenceContractTest {
     }
   }
 
-  /** Ends grace periods, also those that begin meanwhile, until the condition holds. */
+  /** Ends grace periods, including newly started ones, until the condition holds. */
   private void endGraceUntil(Callable<Boolean> condition) {
     eventually(
         () -> {
@@ -444,7 +444,10 @@ class RedisPresenceIT extends PresenceContractTest {
         .isEqualTo(new Connected.Live(second));
   }
 
-  /** Devices come and go in two processes while Redis forgets scripts, leases or everything. */
+  /**
+   * Devices connect and disconnect in two processes while Redis loses its scripts, its leases or
+   * all data.
+   */
   @Test
   void shouldEndUpWithTheTruthWhateverRedisForgot() {
     PresenceConfig config = new PresenceConfig(LEASE, Duration.ZERO);
@@ -498,7 +501,7 @@ class RedisPresenceIT extends PresenceContractTest {
     get(last);
   }
 
-  /** What Redis holds: user and device, and the connection and gateway they are at. */
+  /** Returns the sessions in Redis, mapping user and device to connection and gateway. */
   private Map<String, String> registered() {
     Map<String, String> sessions = new ConcurrentSkipListMap<>();
     CompletableFuture<?>[] asked =
@@ -549,7 +552,8 @@ class RedisPresenceIT extends PresenceContractTest {
   }
 
   /**
-   * With a long lease: one that runs out on a busy machine leaves its users among the last seen.
+   * Uses a long lease, because one that expires on a busy machine would add its users to the
+   * last-seen set.
    */
   @Test
   void shouldKeepASessionInSixHundredBytes() {
@@ -558,11 +562,11 @@ class RedisPresenceIT extends PresenceContractTest {
 
     connectTwentyThousand(presence);
 
-    // Redis gives back a table that grew in its own time.
+    // Redis releases the memory of a resized table asynchronously.
     await("bytes a user").until(() -> (dataBytes() - before) / 20_000, each -> each < 600);
   }
 
-  /** Without the buffers of connections and the log of slow commands, which grow with the load. */
+  /** Returns the used memory without client buffers and the slow log, which grow with the load. */
   private long dataBytes() {
     observer.send(commands -> commands.slowlogReset()).join();
     return fact("memory", "used_memory") - fact("memory", "mem_clients_normal");
@@ -619,7 +623,7 @@ class RedisPresenceIT extends PresenceContractTest {
     return observer.send(commands -> commands.keys(pattern)).join();
   }
 
-  /** The lease that a session hangs on. */
+  /** Returns the lease that a session belongs to. */
   private String lease(UserId user, String device) {
     Matcher session = Pattern.compile("\\d+ \\d+ (\\w+) .+").matcher(holder(user, device));
     return session.matches() ? session.group(1) : "";

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** What may happen between a question to the registry and its answer. */
+/** Tests the events that can occur between a request to the registry and its response. */
 class SessionsTest {
 
   private static final Beat HELD = new Beat(true, false);
@@ -30,7 +30,7 @@ class SessionsTest {
   private final Sessions sessions =
       new Sessions(registry, () -> Instant.ofEpochMilli(NOW), nanos::get, losses::incrementAndGet);
 
-  /** Answers when the test says so. */
+  /** A registry whose responses the test completes. */
   private static final class FakeRegistry implements Registry {
     final List<String> calls = new ArrayList<>();
     final List<Lease> taken = new ArrayList<>();
@@ -88,7 +88,7 @@ class SessionsTest {
       return session.userId() + ":" + session.connectionId();
     }
 
-    /** The calls since this was last asked. */
+    /** Returns and clears the calls made since the last invocation. */
     List<String> news() {
       List<String> news = List.copyOf(calls);
       calls.clear();

@@ -6,7 +6,7 @@ import io.kodama.core.store.MemoryRemoteMessageStore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
-/** What holds of answers holds where there is a remote store. */
+/** Runs the replies contract with an external message store. */
 class AnswersWithRemoteIT extends AnswersContractTest {
 
   private static StoreFixture store;

@@ -5,7 +5,7 @@ import io.kodama.core.store.MemoryRemoteMessageStore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
-/** What holds of changes holds where there is a remote store. */
+/** Runs the change store contract with an external message store. */
 class ChangeStoreWithRemoteIT extends ChangeStoreContractTest {
 
   private static StoreFixture store;

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** PostgreSQL, its guard or the whole server die without warning. */
+/** Tests abrupt termination of PostgreSQL, its guard process and the server. */
 @Tag("system")
 public class CrashIT {
 
@@ -126,7 +126,7 @@ public class CrashIT {
     }
   }
 
-  /** As a worker does: the same batch again, until it is known what became of it. */
+  /** Retries the same batch until its outcome is known, as a worker does. */
   private static List<Message> appendUntilAnswered(
       PostgresMessageStore messages, List<Draft> drafts, AtomicInteger failures) {
     List<AppendOutcome> outcomes =
@@ -203,7 +203,9 @@ public class CrashIT {
     }
   }
 
-  /** The other child of the shell that guards PostgreSQL: it waits for the end of the pipe. */
+  /**
+   * Returns the other child of the shell that guards PostgreSQL, which waits for the pipe to close.
+   */
   private static Optional<ProcessHandle> watcher(ProcessHandle postgres) {
     return postgres.parent().stream()
         .flatMap(ProcessHandle::children)
@@ -211,7 +213,7 @@ public class CrashIT {
         .findFirst();
   }
 
-  /** A process of its own that does nothing but run an embedded PostgreSQL. */
+  /** Starts a separate process that only runs an embedded PostgreSQL. */
   private static Process startServer() throws IOException {
     Process server =
         new ProcessBuilder(
@@ -232,7 +234,7 @@ public class CrashIT {
     return server;
   }
 
-  /** What {@link #startServer} starts. */
+  /** The main class of the process that {@link #startServer} starts. */
   static final class Server {
 
     private Server() {}

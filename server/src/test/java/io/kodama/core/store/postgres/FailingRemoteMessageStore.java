@@ -13,7 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** A remote store whose writes can be made to fail, or to arrive late. */
+/** An external message store whose writes can be made to fail or to arrive late. */
 final class FailingRemoteMessageStore implements RemoteMessageStore {
 
   private enum Next {
@@ -35,27 +35,27 @@ final class FailingRemoteMessageStore implements RemoteMessageStore {
     this.store = store;
   }
 
-  /** The next messages are put, and nobody hears of it. */
+  /** Makes the next write succeed but report a failure. */
   void failAfterPut() {
     next = Next.FAILS_AFTERWARDS;
   }
 
-  /** The next messages are put, and the answer takes for ever. */
+  /** Makes the next write succeed but never return. */
   void hangAfterPut() {
     next = Next.HANGS;
   }
 
-  /** The next messages are under way for long. */
+  /** Makes the next write report a failure, and delays it until {@link #letArrive}. */
   void holdPut() {
     next = Next.IS_HELD;
   }
 
-  /** The same for the next erasure. */
+  /** Does the same for the next erasure. */
   void holdErasure() {
     holdsErasure = true;
   }
 
-  /** Has something happen, once, when places are asked for next and before they are read. */
+  /** Runs the action once, before the next read by position. */
   void beforeRead(Runnable event) {
     beforeRead = event;
   }
@@ -68,7 +68,7 @@ final class FailingRemoteMessageStore implements RemoteMessageStore {
     held.run();
   }
 
-  /** Whoever puts more than that at once fails. */
+  /** Makes writes of more than this many messages fail. */
   void takeAtMost(int messages) {
     most = messages;
   }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the keys of the table of messages see to. */
+/** Tests the key constraints of the messages table. */
 class MessageKeysIT {
 
   private static StoreFixture store;

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Once, in one order, no skipped cursor: with many who write and read the same rooms at once. */
+/**
+ * Tests exactly-once storage, a single order and gapless cursors, with many concurrent writers and
+ * readers of the same rooms.
+ */
 class MessageOrderIT {
 
   private static final int APPENDERS = 8;
@@ -87,7 +90,7 @@ class MessageOrderIT {
     assertThat(history).isEqualTo(seen);
   }
 
-  /** Every appender hears the same message for the same draft. */
+  /** Checks that every appender gets the same message for the same draft. */
   private static void appendAtRandom(List<Draft> drafts, Random random, Map<UUID, Message> seen) {
     for (int i = 0; i < BATCHES; i++) {
       List<Draft> batch = random.ints(25, 0, drafts.size()).mapToObj(drafts::get).toList();
@@ -104,7 +107,7 @@ class MessageOrderIT {
     }
   }
 
-  /** Reads on from the last seq read; returns how far it came. What it skipped it would miss. */
+  /** Reads forward from the last seq, failing on any gap, and returns the final seq. */
   private static long follow(RoomId room, AtomicBoolean writing) {
     long cursor = 0;
     boolean last = false;

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.kodama.core.store.MemoryRemoteMessageStore;
 import org.junit.jupiter.api.BeforeAll;
 
-/** What holds of messages holds where there is a remote store. */
+/** Runs the message store contract with an external message store. */
 class MessageStoreWithRemoteIT extends PostgresMessageStoreIT {
 
   @BeforeAll

@@ -10,7 +10,7 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
-/** What holds of messages holds where standbys answer questions about them. */
+/** Runs the message store contract with reads from standbys. */
 @Tag("system")
 @Requires(Program.POSTGRESQL)
 class MessageStoreWithStandbyIT extends PostgresMessageStoreIT {
@@ -21,7 +21,7 @@ class MessageStoreWithStandbyIT extends PostgresMessageStoreIT {
     store = new StoreFixture(TestStandbys.database(new Metrics()));
   }
 
-  /** A standby follows within moments; who may read is asked of the primary. */
+  /** Retries, because a standby lags briefly. Read permission is checked on the primary. */
   @Override
   protected void soon(ThrowingRunnable assertion) {
     await().untilAsserted(assertion);

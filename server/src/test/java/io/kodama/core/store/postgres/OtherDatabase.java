@@ -9,7 +9,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Looks into a database that data was taken to. */
+/** Inspects the target database of a migration. */
 public final class OtherDatabase {
 
   private OtherDatabase() {}
@@ -30,7 +30,7 @@ public final class OtherDatabase {
     return names;
   }
 
-  /** As people do who are there already. */
+  /** Inserts a message, simulating users who already use the target. */
   public static void write(DbConfig config) throws SQLException {
     try (Connection connection = connect(config);
         Statement statement = connection.createStatement()) {

@@ -103,7 +103,7 @@ class PostgresDatabaseIT {
     }
   }
 
-  /** A pool left to itself would be in the middle of a pause of five seconds. */
+  /** With its default backoff, the pool would be in the middle of a five-second pause. */
   @Test
   @Tag("long")
   @Requires(Program.POSTGRESQL)

@@ -77,7 +77,7 @@ class PostgresMessageStoreIT extends MessageStoreContractTest {
     assertThat(left).isZero();
   }
 
-  /** Whether there is more to do. */
+  /** Runs one purge step and returns whether work remains. */
   protected boolean sweep() {
     return store.database.transact("sweep", Sweeper::sweepRoom);
   }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** When messages go to the remote store with their changes, and when they do not. */
+/** Tests when changed messages move to the external message store. */
 class RemoteDeparturesIT {
 
   private final MemoryRemoteMessageStore remote = new MemoryRemoteMessageStore();
@@ -83,7 +83,7 @@ class RemoteDeparturesIT {
     assertThat(rows()).isZero();
   }
 
-  /** Else every message would end up in the database after all. */
+  /** Otherwise expiry would eventually create a database row for every message. */
   @Test
   void shouldKeepNoRowOfWhatExpired() {
     store.messages.append(
@@ -153,7 +153,7 @@ class RemoteDeparturesIT {
     assertThat(rows()).isZero();
   }
 
-  /** The erasure was sent with the greatest number of all that went with it. */
+  /** The erasure was sent with the highest write number of its batch. */
   @Test
   void shouldLetALateErasureLose() {
     store.send(room, ann, "first");
@@ -179,7 +179,7 @@ class RemoteDeparturesIT {
     failing.failAfterPut();
     assertThatThrownBy(() -> departures.move(place)).isInstanceOf(StoreUnavailableException.class);
     failing.holdErasure();
-    sweep(); // a move may be under way still
+    sweep(); // A move may still be in progress.
     assertThatThrownBy(() -> sweepAfter(Duration.ofSeconds(5)))
         .isInstanceOf(StoreUnavailableException.class);
     assertThat(departures.move(place)).isEqualTo(1);

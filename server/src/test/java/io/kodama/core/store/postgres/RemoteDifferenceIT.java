@@ -48,8 +48,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The same things are done, at random, where PostgreSQL has everything and where messages keep
- * moving to a remote store. Nobody can tell the two apart.
+ * Differential test that applies the same random operations to a PostgreSQL-only store and to one
+ * whose messages keep moving to an external message store. All results must be identical.
  */
 @Tag("system")
 public class RemoteDifferenceIT {
@@ -58,7 +58,7 @@ public class RemoteDifferenceIT {
   private static final int STEPS = 400;
   private static final List<String> REACTIONS = List.of("👍", "🌲", "承知");
 
-  /** More of them are never read at once. */
+  /** An upper bound on the number of items in any read. */
   private static final int ALL = 1_000;
 
   private final Random random = new Random(SEED);
@@ -174,19 +174,24 @@ public class RemoteDifferenceIT {
     return all.get(random.nextInt(all.size()));
   }
 
-  /** Often one of the last, so that much happens to the same. */
+  /**
+   * Returns a random seq, biased towards recent ones so that many operations hit the same message.
+   */
   private long anySeq() {
     long end = drafts.size();
     return end - random.nextLong(random.nextInt(3) == 0 ? end : Math.min(end, 6));
   }
 
-  /** An hour a step. */
+  /** Advances one hour per step. */
   private Instant now() {
     return NOW.plus(Duration.ofHours(step));
   }
 
   private void act() {
-    long firstId = (long) step << 32; // a repeat uses one up only in PostgreSQL alone
+    long firstId =
+        (long) step
+            << 32; // Resynchronizes the IDs, because a duplicate consumes one only in the
+                   // PostgreSQL-only store.
     Stream.of(alone, both).forEach(store -> store.ids.set(firstId));
     long seq = anySeq();
     UserId user = any(users);

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Lists that lead to the remote store, when a room is deleted while a page of them is read. */
+/**
+ * Tests lists that read from the external message store when a room is deleted during the read of a
+ * page.
+ */
 class RemoteListsIT {
 
   private final FailingRemoteMessageStore remote =

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What is particular where there is a remote store. */
+/** Tests behavior that is specific to an external message store. */
 @Tag("system")
 class RemoteMessagesIT {
 
@@ -127,7 +127,10 @@ class RemoteMessagesIT {
     assertThat(history()).containsExactly(faster, late);
   }
 
-  /** The place is taken by a message that lies here: there the lost one would stand for ever. */
+  /**
+   * A message stored in PostgreSQL takes the position, so nothing overwrites the uncommitted remote
+   * write.
+   */
   @Test
   void shouldNotMistakeWhatLiesUnderAnotherMessageForARepeat() {
     Draft lost = draft(room, ann, "lost at first");
@@ -159,7 +162,10 @@ class RemoteMessagesIT {
     assertThat(history()).extracting(Message::content).containsExactly("stays", "next");
   }
 
-  /** One that has just come back gets through a few in the time for which rooms may be locked. */
+  /**
+   * A store that has just recovered writes only a few messages within the time that rooms may stay
+   * locked.
+   */
   @Test
   void shouldGetThroughASlowStoreInSmallerPieces() {
     List<Draft> drafts = IntStream.range(0, 400).mapToObj(i -> draft(room, ann, "m" + i)).toList();
@@ -185,7 +191,7 @@ class RemoteMessagesIT {
     return drafts.stream().map(Draft::content).toList();
   }
 
-  /** PostgreSQL ends a session that holds locks and does nothing for five seconds. */
+  /** PostgreSQL terminates a session that holds locks and is idle for five seconds. */
   @Test
   void shouldNotLockARoomForAStoreThatDoesNotAnswer() {
     failing.hangAfterPut();
@@ -223,7 +229,7 @@ class RemoteMessagesIT {
     assertThat(history()).containsExactly(other);
   }
 
-  /** PostgreSQL may forget what a sequence gave to a transaction that never committed. */
+  /** After a crash, a sequence may reissue values that it gave to an uncommitted transaction. */
   @Test
   void shouldNumberWritesOnwardsAfterACrash() {
     store.send(room, ann, "first");
@@ -240,7 +246,10 @@ class RemoteMessagesIT {
     assertThat(history()).extracting(Message::content).containsExactly("first", "after the crash");
   }
 
-  /** What was written after the backup lies there still, above the ends that rooms have again. */
+  /**
+   * Writes made after the backup remain in the external store, beyond the restored ends of the
+   * rooms.
+   */
   @Test
   void shouldNumberWritesOnwardsAfterABackupWasBroughtBack() {
     long epoch = store.count("SELECT next_remote_write()") / 1_000;
@@ -300,7 +309,9 @@ class RemoteMessagesIT {
     assertThat(saved.unsave(ann, messages.getFirst().messageId())).isFalse();
   }
 
-  /** Ids of one room are in the order of time only about, as its servers' clocks are. */
+  /**
+   * The message IDs of a room are only approximately in time order, because server clocks differ.
+   */
   @Test
   void shouldFindMessagesByTheirIdWhereClocksAreApart() {
     long second = 1_000L << 22;
@@ -396,7 +407,7 @@ class RemoteMessagesIT {
         .containsExactlyInAnyOrder("held", "held twice", "as edited");
   }
 
-  /** A server without the store leaves alone what it does not know. */
+  /** A server without the external store must not purge a room whose messages it cannot reach. */
   @Test
   void shouldSayThatSomeMessagesLieElsewhere() {
     store.send(room, ann, "there");

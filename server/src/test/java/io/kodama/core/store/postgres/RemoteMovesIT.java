@@ -74,7 +74,7 @@ class RemoteMovesIT {
     return store.messages.page(of, new PageRange.After(0), 10_000, RoomHead.START).messages();
   }
 
-  /** How many were moved on the way from the start to the end. */
+  /** Migrates from the first position to the last, and returns the number of messages moved. */
   private int moveAll(Way way) {
     int moved = 0;
     MessagePlace place = RemoteMoves.START;
@@ -147,7 +147,7 @@ class RemoteMovesIT {
     assertThat(store.count("SELECT count(*) FROM held_messages")).isZero();
   }
 
-  /** Else its text would stay there when it is deleted here. */
+  /** Otherwise its text would remain in the external store after it is deleted in PostgreSQL. */
   @Test
   void shouldLeaveNoCopyOfWhatFailedToMove() {
     Message message = store.send(room, ann, "secret");
@@ -212,7 +212,7 @@ class RemoteMovesIT {
     }
   }
 
-  /** Their rows in the list of the thread are left, and so are answers that are lost too. */
+  /** The rows of the lost replies remain in the thread index. */
   @Test
   void shouldGiveUpAThreadThatIsLost() {
     store.database.keepMessagesIn(remote, true, Duration.ZERO);
@@ -236,7 +236,7 @@ class RemoteMovesIT {
     assertThat(requireNonNull(history(room).getFirst().revision().replies()).count()).isEqualTo(1);
   }
 
-  /** With ids of a much later day. */
+  /** Abandons all lost messages, giving their replacements IDs from a much later time. */
   private int giveUpAll() {
     AtomicLong ids = new AtomicLong(Long.MAX_VALUE / 2);
     int givenUp = 0;
@@ -246,7 +246,7 @@ class RemoteMovesIT {
     return givenUp;
   }
 
-  /** No server writes such, but whoever fills the database by hand does. */
+  /** The server never writes such timestamps, but manual inserts can. */
   @Test
   void shouldMoveTimesThatAreFinerThanAnybodyIsTold() {
     store.send(room, ann, "m");
@@ -261,7 +261,9 @@ class RemoteMovesIT {
     assertThat(remote.all()).extracting(Message::timestamp).containsExactly(NOW);
   }
 
-  /** A server that was told otherwise may go on for weeks. */
+  /**
+   * A server that is still configured to write to the external store may keep running for weeks.
+   */
   @Test
   void shouldPutNoMoreThereOnceMessagesAreBroughtBack() {
     store.database.keepMessagesIn(remote, true, Duration.ofMinutes(1));
@@ -336,7 +338,7 @@ class RemoteMovesIT {
     assertThat(history(room)).allMatch(Message::isDeleted);
   }
 
-  /** People write, react, edit, delete and read while messages move there and back. */
+  /** Users send, react, edit, delete and read while messages migrate out and back. */
   @Test
   void shouldMoveInTheMiddleOfTraffic() throws Exception {
     List<RoomId> rooms = IntStream.range(0, 3).mapToObj(_ -> store.group(users)).toList();
@@ -387,7 +389,7 @@ class RemoteMovesIT {
   }
 
   /**
-   * @param part of the messages that nobody else changes
+   * @param part selects the subset of messages that only this thread changes
    */
   private void chat(
       List<RoomId> rooms, Random random, int part, Map<MessagePlace, String> contents) {

@@ -18,7 +18,7 @@ class RemotePaceTest {
     assertThat(pace.most()).isEqualTo(2_000);
   }
 
-  /** While it is away there is often one draft to try, and hundreds when it is back. */
+  /** During an outage there is often only one draft to retry, but there are hundreds after it. */
   @Test
   void shouldNotGoOnOneByOneAfterAStoreWasAway() {
     for (int i = 0; i < 20; i++) {

@@ -33,7 +33,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
-/** The stores on a database of their own, and short ways to fill it. Thread-safe. */
+/** The stores on a dedicated database, with helpers to populate it. Thread-safe. */
 public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoCloseable {
 
   public static final Instant NOW = Instant.parse("2026-05-01T12:00:00.123Z");
@@ -55,7 +55,7 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
   }
 
   /**
-   * @param database with the schema; closed with this
+   * @param database a migrated database, which is closed with this fixture
    */
   public StoreFixture(PostgresDatabase database) {
     this.database = database;
@@ -70,7 +70,10 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
     files = new FileStore(database);
   }
 
-  /** With a remote store, to which all that can go moves before each call of a contract. */
+  /**
+   * Creates a fixture with an external message store. Every eligible message moves there before
+   * each call of a contract test.
+   */
   public static StoreFixture withRemote(RemoteMessageStore remote) {
     StoreFixture store = new StoreFixture();
     store.database.keepMessagesIn(remote, true, Duration.ZERO);
@@ -118,7 +121,7 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
     }
   }
 
-  /** For messages that are to move, and for moves that were announced. */
+  /** Simulates elapsed time for pending moves and erasures. */
   void letPass(Duration time) {
     for (String table : List.of("remote_departures", "remote_erasures")) {
       database.write(
@@ -137,7 +140,7 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
     }
   }
 
-  /** The number that a statement answers. */
+  /** Returns the single number that a query produces. */
   long count(String question) {
     return database.autocommit(
         "count",
@@ -161,7 +164,7 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
     return users(1).getFirst();
   }
 
-  /** A group; the first is its owner. */
+  /** Creates a group owned by the first member. */
   public RoomId group(List<UserId> members) {
     RoomId room = new RoomId(ids.incrementAndGet());
     rooms.create(

@@ -19,8 +19,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.flywaydb.core.Flyway;
 
 /**
- * A real PostgreSQL for tests: one for the whole run of the JVM, in a temporary folder, stopped and
- * removed at its end; a fresh database for whoever asks, so that tests need not clean up.
+ * A real PostgreSQL shared by all tests in the JVM. It runs in a temporary directory, and is
+ * stopped and removed when the JVM exits. Each caller gets a new database, so tests need no
+ * cleanup.
  */
 public final class TestPostgres {
 
@@ -66,7 +67,10 @@ public final class TestPostgres {
     }
   }
 
-  /** Copying a database takes a fraction of the time of all migrations. */
+  /**
+   * A migrated template database. Copying it takes a fraction of the time of running all
+   * migrations.
+   */
   private static final class Template {
     static final String NAME = migrate("with_schema");
 
@@ -80,7 +84,7 @@ public final class TestPostgres {
     }
   }
 
-  /** An empty database, without schema. */
+  /** Creates a database without a schema. */
   public static DbConfig emptyDatabase() {
     return create(nextName(), "template1");
   }
@@ -107,8 +111,8 @@ public final class TestPostgres {
   }
 
   /**
-   * A database of its own with the schema; the caller closes it. With {@code -Dkodama.test.remote}
-   * messages lie in a remote store, so that whatever is tested is tested so.
+   * Creates a migrated database, which the caller closes. With {@code -Dkodama.test.remote}, it
+   * stores messages in an external message store, so that every test runs in that mode.
    */
   public static PostgresDatabase migrated() {
     PostgresDatabase database = withoutRemote();
@@ -137,7 +141,7 @@ public final class TestPostgres {
     return database;
   }
 
-  /** A database of its own with the schema, for those who open it more than once. */
+  /** Creates a migrated database for tests that open it more than once. */
   static DbConfig databaseWithSchema() {
     return create(nextName(), Template.NAME);
   }

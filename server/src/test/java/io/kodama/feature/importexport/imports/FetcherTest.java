@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Files that are still where another chat keeps them. */
+/** Tests downloading files that are still hosted by the source chat system. */
 class FetcherTest {
 
   private final List<String> tokens = new CopyOnWriteArrayList<>();

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Hears all that an export tells. */
+/** Records everything that an import source emits. */
 public final class Heard implements Source.Sink {
 
   public final Map<String, SourcePerson> people = new LinkedHashMap<>();
@@ -19,7 +19,7 @@ public final class Heard implements Source.Sink {
   public final List<SourceFile> emoji = new ArrayList<>();
   public final List<LeftOut> leftOut = new ArrayList<>();
 
-  /** Skipped records as the report names them, each after its kind. */
+  /** The skipped records as the report lists them, each prefixed with its kind. */
   public final List<String> skipped = new ArrayList<>();
 
   public static Heard from(Source source) {
@@ -34,7 +34,7 @@ public final class Heard implements Source.Sink {
     return heard;
   }
 
-  /** Texts as they are stored, people by the names that they had. */
+  /** Returns the message texts as they would be stored, with the original usernames in mentions. */
   public List<String> texts() {
     return messages.stream().map(this::text).toList();
   }

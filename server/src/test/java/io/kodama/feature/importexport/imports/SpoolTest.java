@@ -17,7 +17,10 @@ class SpoolTest {
   private static final int MESSAGES = 60;
   private static final String MUCH = "あ".repeat(1 << 20);
 
-  /** An import that is killed cannot tidy up, and what people wrote would stay in the folder. */
+  /**
+   * A killed import cannot clean up, so any visible temporary file would leave message content
+   * behind.
+   */
   @Test
   void shouldOrderMoreThanFitsIntoMemoryAndHaveNothingInAnyFolderMeanwhile() throws IOException {
     Set<Path> before = files();

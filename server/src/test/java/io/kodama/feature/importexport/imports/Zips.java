@@ -30,7 +30,7 @@ public final class Zips {
     return zip;
   }
 
-  /** Returns the entries in their order. */
+  /** Returns the entries in archive order. */
   public static Map<String, String> read(Path file) throws IOException {
     Map<String, String> entries = new LinkedHashMap<>();
     try (ZipFile zip = new ZipFile(file.toFile())) {

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What every store promises of the accounts of programs, one rule a test. */
+/** Contract for every store of bot accounts. Each test covers one rule. */
 public abstract class BotStoreContractTest {
 
   private static final Instant NOW = Instant.parse("2026-05-01T12:00:00.123Z");

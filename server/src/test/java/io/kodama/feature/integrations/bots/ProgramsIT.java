@@ -17,7 +17,7 @@ import java.util.function.IntToLongFunction;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** A slow bot blocks neither other bots on the same host nor other users. */
+/** Checks that a slow bot blocks neither other bots on the same host nor other users. */
 class ProgramsIT {
 
   private static final byte[] QUESTION = "{}".getBytes(StandardCharsets.UTF_8);

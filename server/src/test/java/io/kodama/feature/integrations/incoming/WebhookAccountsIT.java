@@ -18,7 +18,7 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The accounts under which incoming webhooks post are not people. */
+/** Tests the bot accounts under which incoming webhooks post. */
 class WebhookAccountsIT {
 
   private final ApiFixture api = ApiFixture.shared();

@@ -14,10 +14,13 @@ import java.util.List;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 
-/** Repairs of the rows that release 2 left, and statements of a release 2 server after them. */
+/**
+ * Tests the migrations that repair rows from release 2, and the statements that a release 2 server
+ * runs after them.
+ */
 class WebhookMigrationsIT {
 
-  /** Each user from 1 to 7 owns the outgoing webhook with the same id. */
+  /** Each user from 1 to 7 owns the outgoing webhook with the same ID. */
   private static final String RELEASE_2 =
       """
       INSERT INTO users (user_id, username, username_key, display_name, display_key, created_at, deactivated, is_bot)

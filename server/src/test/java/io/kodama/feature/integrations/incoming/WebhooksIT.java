@@ -38,7 +38,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Programs that write into a room as if it were Slack's. */
+/** Tests Slack-compatible incoming webhooks. */
 public class WebhooksIT {
 
   private final ApiFixture api = ApiFixture.shared();
@@ -65,7 +65,7 @@ public class WebhooksIT {
     }
   }
 
-  /** What the room says, each with the name of who wrote it. */
+  /** Returns the room's messages, each prefixed with the sender's display name. */
   private List<String> said() {
     List<String> said = new ArrayList<>();
     for (JsonNode message : ann.get(path + "/messages").json().get("messages")) {
@@ -137,7 +137,7 @@ public class WebhooksIT {
         .isTrue();
   }
 
-  /** Takes no second draft the first time. */
+  /** An ingest log that reports busy for the second draft only. */
   private record Crowded(IngestLog log, AtomicInteger drafts) implements IngestLog {
 
     @Override

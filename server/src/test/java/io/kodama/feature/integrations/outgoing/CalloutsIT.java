@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Another program that hears what is said, and is not always there. */
+/** Tests outgoing webhooks with a receiver that is sometimes unavailable. */
 @Tag("system")
 class CalloutsIT {
 
@@ -171,7 +171,10 @@ class CalloutsIT {
     assertThat(listener().has("error")).isFalse();
   }
 
-  /** Makes a webhook that waits for a retry due now. Returns false while a delivery is running. */
+  /**
+   * Makes a webhook that is waiting for a retry due immediately. Returns false while a delivery is
+   * running.
+   */
   private static boolean skipBackoff() {
     ListenerStore listeners = new ListenerStore(installation.stores().database());
     Instant now = Instant.now();

@@ -43,7 +43,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Outgoing webhooks with a real database and receiver. The test drives the clock and the polls. */
+/**
+ * Tests outgoing webhooks with a real database and receiver. The test drives the clock and the
+ * polls.
+ */
 class DeliveriesIT {
 
   private static final String HOOK = "/hook";
@@ -120,7 +123,7 @@ class DeliveriesIT {
     }
   }
 
-  /** Advances the clock, and makes every delivery that is due. */
+  /** Advances the clock and performs every delivery that is due. */
   private void deliverAfter(Duration time) throws InterruptedException {
     now = now.plus(time);
     startTurns();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Ownership of outgoing webhooks through the API. Nothing delivers their events here. */
+/** Tests ownership of outgoing webhooks through the API. No events are delivered in these tests. */
 class OutgoingWebhooksIT {
 
   private static final String URL = "http://127.0.0.1:1/private-token";

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What every queue between deciding and sending must do. */
+/** Contract for every queue between deciding on and sending push notifications. */
 public abstract class NoticeQueueContractTest {
 
   private static final Instant UNTIL = Instant.parse("2030-01-01T00:00:00.123Z");

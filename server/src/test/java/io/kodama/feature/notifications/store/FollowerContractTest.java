@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What everybody who follows the store can rely on. */
+/** Contract for every consumer of committed messages. */
 public abstract class FollowerContractTest {
 
   private static final Instant NOW = Instant.parse("2026-05-01T12:00:00Z");
@@ -20,7 +20,7 @@ public abstract class FollowerContractTest {
 
   protected abstract Follower follower();
 
-  /** A room that is followed, with so many messages. */
+  /** Creates a consumed room with the given number of messages. */
   protected abstract RoomId room(int messages);
 
   /** Changes the first message of a room. */

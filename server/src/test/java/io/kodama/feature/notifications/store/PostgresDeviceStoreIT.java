@@ -62,7 +62,7 @@ class PostgresDeviceStoreIT {
     assertThat(store.devices.devices(bob)).isEmpty();
   }
 
-  /** Has it wait for a transaction that runs this statement. */
+  /** Subscribes while blocked by a transaction that runs this statement. */
   private static void subscribeDuring(String sql, UserId user, PushKind kind) throws Exception {
     Subscription subscription = new Subscription(kind, ADDRESS, null, null, "en");
     CompletableFuture<Void> subscribed =
@@ -83,7 +83,7 @@ class PostgresDeviceStoreIT {
     subscribed.get(60, TimeUnit.SECONDS);
   }
 
-  /** For a lock that another transaction holds. */
+  /** Returns whether any session is waiting for a lock. */
   private static boolean somebodyWaits() {
     return store.database.autocommit(
         "read who waits",

@@ -65,7 +65,7 @@ class PostgresFollowerIT extends FollowerContractTest {
         List.of(new Wanted(room, 1, author, edit, false, Instant.EPOCH, StoreFixture.NOW)));
   }
 
-  /** Runs a statement as servers of release 1 have it; how many rows it changed or answered. */
+  /** Runs a statement of release 1, and returns the number of rows that it changed or returned. */
   private static int asBefore(String sql) {
     return store.database.transact(
         "as release 1",
@@ -85,7 +85,9 @@ class PostgresFollowerIT extends FollowerContractTest {
         });
   }
 
-  /** Of both, each decides only what the other has not, so nobody is told twice or not at all. */
+  /**
+   * Each version decides only what the other has not, so every notification is sent exactly once.
+   */
   @Test
   void shouldShareThePlacesOfNotificationsWithServersOfTheReleaseBefore() {
     RoomId room = room(3);

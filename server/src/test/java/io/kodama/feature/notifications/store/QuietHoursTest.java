@@ -39,7 +39,7 @@ class QuietHoursTest {
 
   @Test
   void shouldEndAtTheSameTimeOfDayWhenClocksAreChanged() {
-    // 29 March 2026, 02:00 becomes 03:00 in Berlin
+    // On 29 March 2026, 02:00 becomes 03:00 in Berlin.
     assertThat(
             hours("22:00", "07:00", "Europe/Berlin").endAt(Instant.parse("2026-03-28T22:00:00Z")))
         .contains(Instant.parse("2026-03-29T05:00:00Z"));

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QueryReaderTest {
 
   private static final ZoneId TOKYO = ZoneId.of("Asia/Tokyo");
-  private static final Instant NOW = Instant.parse("2026-12-05T20:00:00Z"); // the 6th in Tokyo
+  private static final Instant NOW = Instant.parse("2026-12-05T20:00:00Z"); // December 6 in Tokyo.
 
   private static SearchQuery read(String text) {
     return QueryReader.read(text, TOKYO, NOW);
@@ -77,7 +77,7 @@ class QueryReaderTest {
     assertThat(read(typed).isEmpty()).isTrue();
   }
 
-  /** Whatever is typed has a meaning, and never takes long. */
+  /** Any input parses to a query, and does so quickly. */
   @Test
   void shouldReadAnything() {
     Random random = new Random(20);

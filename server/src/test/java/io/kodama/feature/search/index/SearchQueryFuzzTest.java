@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Properties of search queries, from the parser to a real index, under the caps of {@link Fuzz}.
+ * Property tests of search queries, from the parser to a real index, under the resource caps of
+ * {@link Fuzz}.
  */
 class SearchQueryFuzzTest {
 
@@ -38,7 +39,7 @@ class SearchQueryFuzzTest {
   private static final RoomId ROOM = new RoomId(1);
   private static final MessageId NEWEST = new MessageId(Long.MAX_VALUE);
 
-  /** Syntax, letters that folding expands or removes, and the limits of dates. */
+  /** Query syntax, letters that folding expands or removes, and boundary dates. */
   private static final List<String> TOKENS =
       List.of(
           " ",
@@ -141,7 +142,7 @@ class SearchQueryFuzzTest {
     return hits;
   }
 
-  /** Parses and runs a query, and checks that its matches lie within the text. */
+  /** Parses and runs a query, and checks that its matches are within the text. */
   private void run(String query, String content) throws IOException {
     SearchQuery parsed = read(query);
     Said said = new Said(content);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What Google and Microsoft do in ways of their own, by their documentation. */
+/** Tests the documented provider-specific behavior of Google and Microsoft. */
 class IssuersTest {
 
   private static final String TENANT = "8eaef023-2b34-4da1-9baa-8bc8c9d6a490";

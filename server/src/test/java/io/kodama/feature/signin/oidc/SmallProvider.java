@@ -37,8 +37,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A provider of the tests' own, on this machine: it keeps to OpenID Connect, but for what a test
- * has it say otherwise. People need no password there.
+ * A local OpenID Connect identity provider for tests. It follows the specification unless a test
+ * overrides its behavior, and requires no passwords.
  */
 public final class SmallProvider implements AutoCloseable {
 
@@ -55,7 +55,10 @@ public final class SmallProvider implements AutoCloseable {
   private volatile int userInfoStatus = 404;
   private volatile Map<String, Object> userInfo = Map.of();
 
-  /** Told apart by what it calls itself, where that is not its address. */
+  /**
+   * The parameters of an authorization request, and the change to apply to the claims of its ID
+   * token.
+   */
   private record Grant(Map<String, List<String>> asked, Consumer<JWTClaimsSet.Builder> change) {
     String asked(String name) {
       return first(asked, name);
@@ -89,7 +92,7 @@ public final class SmallProvider implements AutoCloseable {
     }
   }
 
-  /** What the server's settings say of it. */
+  /** Returns the server configuration for this identity provider. */
   public ProviderConfig config(String id, List<String> domains, Map<String, List<Long>> rooms) {
     return new ProviderConfig(
         id,
@@ -104,7 +107,7 @@ public final class SmallProvider implements AutoCloseable {
         "admins");
   }
 
-  /** Signs with another key from now on; the old one is forgotten. */
+  /** Replaces the signing key and discards the old one. */
   public void changeKey() {
     key = newKey();
   }
@@ -131,17 +134,17 @@ public final class SmallProvider implements AutoCloseable {
     userInfo = claims;
   }
 
-  /** Calls itself something else from now on. */
+  /** Sets the issuer that the provider reports. */
   public void callItself(String name) {
     issuer = name;
   }
 
   /**
-   * Somebody signs in there.
+   * Simulates a user signing in at the provider.
    *
-   * @param url where the server has sent them
-   * @param change to what the token would say of them
-   * @return what their browser brings back: {@code state}, {@code code} and {@code issuer}
+   * @param url the authorization URL that the server redirected to
+   * @param change modifies the claims of the ID token
+   * @return the callback parameters: {@code state}, {@code code} and {@code issuer}
    */
   public Map<String, String> signIn(String url, Consumer<JWTClaimsSet.Builder> change) {
     Grant grant = new Grant(URLUtils.parseParameters(URI.create(url).getRawQuery()), change);

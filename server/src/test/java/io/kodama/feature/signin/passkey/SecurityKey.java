@@ -23,7 +23,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A device that keeps one passkey, with the browser before it; it does what a test asks. */
+/** A software WebAuthn authenticator with one passkey. It also plays the role of the browser. */
 public final class SecurityKey {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -52,7 +52,7 @@ public final class SecurityKey {
     this.count = count;
   }
 
-  /** Returns its state as text for {@link #restore}. */
+  /** Returns the state as text for {@link #restore}. */
   public String save() {
     return String.join(
         " ",
@@ -77,12 +77,12 @@ public final class SecurityKey {
     }
   }
 
-  /** Sets its counter, as a copy would that was made before. */
+  /** Sets the signature counter, to simulate a clone made earlier. */
   public void countFrom(int before) {
     count = before;
   }
 
-  /** Makes its key for a server. */
+  /** Creates a credential for the given registration options. */
   public String make(String options, String origin) {
     JsonNode asked = read(options);
     ByteArrayOutputStream data = new ByteArrayOutputStream();
@@ -108,7 +108,7 @@ public final class SecurityKey {
             "attestationObject", base64(cbor(attestation))));
   }
 
-  /** Signs for a server. */
+  /** Signs an assertion for the given request options. */
   public String use(String options, String origin) {
     JsonNode asked = read(options);
     byte[] data = head(asked.get("rpId").textValue(), PRESENT_AND_VERIFIED);
@@ -161,7 +161,10 @@ public final class SecurityKey {
     return new ObjectConverter().getCborMapper().writeValueAsBytes(value);
   }
 
-  /** 32 bytes, whatever sign and length Java gives a number. */
+  /**
+   * Encodes a coordinate as exactly 32 bytes, regardless of the sign byte and length of the Java
+   * encoding.
+   */
   private static byte[] coordinate(byte[] number) {
     byte[] padded = new byte[32 + number.length];
     System.arraycopy(number, 0, padded, 32, number.length);

@@ -31,7 +31,7 @@ class PasswordHasherTest {
 
   @Test
   void shouldCheckAHashMadeWithOtherParameters() {
-    // The reference implementation's own test: argon2id, 2^8 KiB, 2 passes, 1 lane.
+    // Test vector from the reference implementation: argon2id, 2^8 KiB, 2 passes, 1 lane.
     String hash =
         "$argon2id$v=19$m=256,t=2,p=1$c29tZXNhbHQ$nf65EOgLrQMR/uIPnA4rEsF5h7TKyQwu9U1bMCHGi/4";
 

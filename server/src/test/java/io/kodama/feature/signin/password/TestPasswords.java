@@ -2,7 +2,7 @@ package io.kodama.feature.signin.password;
 
 import java.time.Duration;
 
-/** Password hashing for tests that are not about its cost. */
+/** Cheap password hashing for tests that do not depend on its cost. */
 public final class TestPasswords {
 
   private TestPasswords() {}

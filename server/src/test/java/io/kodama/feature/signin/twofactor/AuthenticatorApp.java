@@ -2,7 +2,7 @@ package io.kodama.feature.signin.twofactor;
 
 import java.time.Instant;
 
-/** What people have on their phones. */
+/** Simulates a TOTP authenticator app. */
 public record AuthenticatorApp(String secret) {
 
   /** Returns the code that is the given number of 30-second steps after {@code time}. */

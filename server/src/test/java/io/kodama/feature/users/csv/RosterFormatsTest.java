@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** User lists from Google Workspace, Microsoft Entra, Slack and spreadsheets. */
+/** Tests user lists from Google Workspace, Microsoft Entra, Slack and spreadsheets. */
 class RosterFormatsTest {
 
   private static List<Entry> entries(byte[] file) {

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Lists of people as offices save them. */
+/** Tests parsing user lists as office software saves them. */
 class RosterTest {
 
   private static final List<String> NAMES =
@@ -31,9 +31,7 @@ class RosterTest {
     return plain ? cell : "\"" + cell.replace("\"", "\"\"") + "\"";
   }
 
-  /**
-   * Writes a list in one of the ways in which programs and people leave it; answers who is in it.
-   */
+  /** Writes a user list in a random format and encoding, and returns the expected entries. */
   private static List<Entry> save(Random random, ByteArrayOutputStream file) {
     char separator = one(Table.SEPARATORS, random);
     List<String> lines = new ArrayList<>();

@@ -11,24 +11,24 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Stands before a store and behaves as stores do on a bad day. Thread-safe. */
+/** A TCP proxy that injects faults in front of an S3 store. Thread-safe. */
 public final class BadStore implements AutoCloseable {
 
-  /** What happens to a connection. */
+  /** The fault to apply to a connection. */
   public sealed interface Day {
 
     record Good() implements Day {}
 
-    /** It takes what comes, and says nothing. */
+    /** Reads the request and never responds. */
     record Silent() implements Day {}
 
-    /** It says that it has too much to do. */
+    /** Responds with 503 Slow Down. */
     record Busy() implements Day {}
 
-    /** It is lost after so many bytes to the store. */
+    /** Closes the connection after the given number of bytes to the store. */
     record CutUpload(long after) implements Day {}
 
-    /** It is lost after so many bytes from the store. */
+    /** Closes the connection after the given number of bytes from the store. */
     record CutDownload(long after) implements Day {}
   }
 
@@ -51,7 +51,7 @@ public final class BadStore implements AutoCloseable {
     return listening.getLocalPort();
   }
 
-  /** From now on; connections of before are lost. */
+  /** Applies the fault to new connections and closes the existing ones. */
   public void have(Day day) throws IOException {
     today = day;
     for (Socket socket : open) {
@@ -61,7 +61,7 @@ public final class BadStore implements AutoCloseable {
     waiting.set(0);
   }
 
-  /** How many wait for an answer that does not come. */
+  /** Returns the number of connections waiting for a response that will not come. */
   public int waiting() {
     return waiting.get();
   }
@@ -74,7 +74,7 @@ public final class BadStore implements AutoCloseable {
         Thread.ofVirtual().start(() -> serve(client, today));
       }
     } catch (IOException closed) {
-      // The test is over.
+      // The proxy was closed.
     }
   }
 
@@ -95,7 +95,7 @@ public final class BadStore implements AutoCloseable {
         }
       }
     } catch (IOException lost) {
-      // So it is meant.
+      // Expected.
     }
   }
 
@@ -119,7 +119,7 @@ public final class BadStore implements AutoCloseable {
         read = left > 0 ? in.read(buffer) : -1;
       }
     } catch (IOException lost) {
-      // The other half ends with it.
+      // The other direction ends as well.
     }
   }
 

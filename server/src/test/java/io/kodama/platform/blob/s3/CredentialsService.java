@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Stands in for STS, the container credentials endpoint and the EC2 instance metadata service
- * (IMDSv2) on a loopback port. It issues the keys of the test store with a session token.
+ * A fake STS, container credentials endpoint and EC2 instance metadata service (IMDSv2) on a
+ * loopback port. It issues the keys of the test store with a session token.
  */
 final class CredentialsService implements AutoCloseable {
 
@@ -65,7 +65,7 @@ final class CredentialsService implements AutoCloseable {
     }
   }
 
-  /** Empty for a request that is not authorized. */
+  /** Returns the response body, or an empty string if the request is not authorized. */
   private String response(HttpExchange exchange) throws IOException {
     String form = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
     var headers = exchange.getRequestHeaders();

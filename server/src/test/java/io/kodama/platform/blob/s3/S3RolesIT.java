@@ -33,8 +33,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * IAM roles with the SDK's providers and a real store. System properties, which the SDK prefers to
- * environment variables, point every credentials endpoint at a loopback port.
+ * Tests IAM roles with the SDK's providers and a real store. System properties, which the SDK
+ * prefers to environment variables, point every credentials endpoint at a loopback port.
  */
 @Tag("system")
 class S3RolesIT {

@@ -36,7 +36,7 @@ class S3VaultIT extends FileVaultContractTest {
 
   private static final FileId ID = new FileId(7);
 
-  /** One part, and some bytes of the next. */
+  /** One full part and a few bytes of a second. */
   private static final int LARGE = (16 << 20) + 99;
 
   @TempDir Path folder;
@@ -125,7 +125,7 @@ class S3VaultIT extends FileVaultContractTest {
     vault.keep(ID, Files.write(vault.newDraft(), bytes));
     Source file = vault.find(ID).orElseThrow();
 
-    store.have(new BadStore.Day.CutDownload(300_000)); // each time
+    store.have(new BadStore.Day.CutDownload(300_000)); // Applies to every connection.
 
     assertThat(all(file)).isEqualTo(bytes);
   }

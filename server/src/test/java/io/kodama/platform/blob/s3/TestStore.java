@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A real store, one for the whole run of the JVM. */
+/** A real S3-compatible server, shared by all tests in the JVM. */
 public final class TestStore {
 
   private static final class Shared {
@@ -55,10 +55,10 @@ public final class TestStore {
   }
 
   /**
-   * What leads to the store.
+   * Returns a configuration for the server.
    *
-   * @param port its own, or that of something before it
-   * @param prefix keeps what tests have apart
+   * @param port the port of the server or of a proxy in front of it
+   * @param prefix the key prefix that isolates the test
    */
   public static S3Config at(int port, String prefix, Path drafts) {
     return at(port, prefix, drafts, Checksums.REQUIRED, S3Server.SECRET_KEY);

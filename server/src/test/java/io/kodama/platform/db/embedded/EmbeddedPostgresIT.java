@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One folder for all, because unpacking and creating it takes seconds; each test starts anew on it.
+ * The tests share one directory, because unpacking and initializing it takes seconds. Each test
+ * restarts PostgreSQL on it.
  */
 @Tag("system")
 class EmbeddedPostgresIT {
@@ -96,7 +97,7 @@ class EmbeddedPostgresIT {
     assertThat(ask("SELECT answer FROM kept")).isEqualTo("42");
   }
 
-  /** As archives, shares and object stores give back a folder. */
+  /** Simulates a directory restored from an archive, a network share or an object store. */
   @Test
   void shouldStartOnACopyThatLostItsModesAndEmptyFolders() throws Exception {
     run("CREATE TABLE copied AS SELECT 42 AS answer");

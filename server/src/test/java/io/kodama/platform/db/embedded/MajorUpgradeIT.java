@@ -21,7 +21,7 @@ class MajorUpgradeIT {
 
   @TempDir private Path folder;
 
-  /** One start of a server's database, for a process that can be killed. */
+  /** Starts and stops the embedded database once, in a process that can be killed. */
   static final class Start {
 
     public static void main(String[] arguments) throws IOException {

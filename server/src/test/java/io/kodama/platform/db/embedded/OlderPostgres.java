@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.jar.JarFile;
 
-/** An installation as a release with the PostgreSQL before ours left it. */
+/** Creates an installation as a release with the previous PostgreSQL major version left it. */
 final class OlderPostgres {
 
   private static final Path PROGRAMS = Path.of("target/older/postgres-17.jar");
@@ -25,7 +25,7 @@ final class OlderPostgres {
     return Files.exists(PROGRAMS) && System.getProperty("os.arch").equals("amd64");
   }
 
-  /** Makes one, with so many messages in 100 rooms. */
+  /** Creates an installation with the given number of messages in 100 rooms. */
   static void fill(Path dataFolder, int messages) throws IOException, SQLException {
     PostgresFolder folder = PostgresFolder.in(dataFolder);
     Path bin = programs(folder);
@@ -52,7 +52,7 @@ final class OlderPostgres {
     }
   }
 
-  /** What a folder has that was kept of it. */
+  /** Returns the content summary of a preserved data directory of the previous version. */
   static List<String> contentOf(Path data) throws IOException, SQLException {
     PostgresFolder folder = PostgresFolder.in(data.resolve("../../..").normalize());
     Path bin = programs(folder);
@@ -98,7 +98,7 @@ final class OlderPostgres {
     }
   }
 
-  /** All that is in a database, told by one word for each table. */
+  /** Summarizes a database with one row count and checksum per table. */
   static List<String> content(String url, String user, String password) throws SQLException {
     try (Connection connection = DriverManager.getConnection(url, user, password);
         Statement statement = connection.createStatement()) {

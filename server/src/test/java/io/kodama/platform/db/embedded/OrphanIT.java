@@ -16,7 +16,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Pid files whose process is no running PostgreSQL; the others are in {@link CrashIT}. */
+/**
+ * Tests PID files whose process is not a running PostgreSQL. {@link CrashIT} covers the other
+ * cases.
+ */
 class OrphanIT {
 
   @TempDir private Path folder;
@@ -38,7 +41,7 @@ class OrphanIT {
 
   @Test
   void shouldNotTakeAZombieForAServer() throws Exception {
-    // The shell becomes, before its child ends, a program that never asks what became of it.
+    // Before its child exits, the shell execs a program that never reaps it.
     long zombie = pidFrom("sleep 600 & echo $!; exec sleep 600");
     Process parent = parents.getLast();
     await()

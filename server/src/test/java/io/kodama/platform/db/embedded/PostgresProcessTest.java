@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What differs on macOS. */
+/** Tests behavior that is specific to macOS. */
 class PostgresProcessTest {
 
   @Test
@@ -20,7 +20,7 @@ class PostgresProcessTest {
         .noneMatch(setting -> setting.startsWith("wal_sync_method"));
   }
 
-  /** Ctrl-C goes to the terminal's process group, which the database must have left. */
+  /** Ctrl-C signals the terminal's process group, so the database must run in another one. */
   @Test
   void shouldLeaveTheProcessGroupWithoutASetsidCommand(@TempDir Path path) throws Exception {
     Files.createSymbolicLink(path.resolve("perl"), Path.of("/usr/bin/perl"));

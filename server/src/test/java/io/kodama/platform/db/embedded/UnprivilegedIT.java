@@ -14,13 +14,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Root only: for everybody else there is nothing to do. */
+/** Tests dropping privileges. These tests run only as root. */
 @Tag("system")
 class UnprivilegedIT {
 
   @TempDir private Path folder;
 
-  /** What most containers are: root, in a folder of its own, without namespaces to be had. */
+  /**
+   * The typical container: running as root, in a directory owned by root, without user namespaces.
+   */
   @Test
   void shouldRunForRootWithoutNamespaces() throws Exception {
     assumeTrue("root".equals(System.getProperty("user.name")));
@@ -33,7 +35,10 @@ class UnprivilegedIT {
     }
   }
 
-  /** A forgotten sudo: the server's own user comes next, and must be able to read everything. */
+  /**
+   * After an accidental start with sudo, the server's regular user must still be able to read
+   * everything.
+   */
   @Test
   void shouldLeaveNothingOfRootsInTheFolderOfAnother() throws Exception {
     assumeTrue("root".equals(System.getProperty("user.name")));

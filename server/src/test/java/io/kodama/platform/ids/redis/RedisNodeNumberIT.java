@@ -56,7 +56,7 @@ class RedisNodeNumberIT {
     server.close();
   }
 
-  /** The monotonic clock and the wall clock of a process. Only the test moves them. */
+  /** The monotonic clock and the wall clock of a process. Only the test advances them. */
   private static final class SteppedClock {
     private final AtomicLong nanos = new AtomicLong();
     private final AtomicLong millis = new AtomicLong();
@@ -75,7 +75,7 @@ class RedisNodeNumberIT {
     }
   }
 
-  /** A Redis that has not been emptied for long. */
+  /** Simulates a Redis that was last flushed long ago. */
   @BeforeEach
   void settle() {
     TIME.runUntil(redis::isReady);
@@ -334,7 +334,7 @@ class RedisNodeNumberIT {
     redis.send(commands -> commands.flushall()).join();
   }
 
-  /** Reaches Redis before whatever is sent from now on. */
+  /** Sends a flush without waiting. It reaches Redis before any later command. */
   private void flushLater() {
     redis.send(commands -> commands.flushall());
   }

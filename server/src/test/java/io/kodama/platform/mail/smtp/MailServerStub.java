@@ -16,26 +16,25 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/**
- * A mail server that says what a test wants to hear. It knows STARTTLS, for each connection once.
- */
+/** An SMTP server with scripted replies. Supports one STARTTLS per connection. */
 final class MailServerStub implements AutoCloseable {
 
   private final ServerSocket port;
   private final SSLContext tls;
   private final Map<String, String> answers;
 
-  /** The commands it was given; those in TLS with {@code *} before them. */
+  /** The commands received. Those received over TLS are prefixed with {@code *}. */
   final List<String> heard = new CopyOnWriteArrayList<>();
 
-  /** The decoded XOAUTH2 responses, which are accepted only on a line of their own. */
+  /** The decoded XOAUTH2 responses, which are accepted only on a separate line. */
   final List<String> credentials = new CopyOnWriteArrayList<>();
 
   /** Every line received, including message headers and bodies. */
   final List<String> lines = new CopyOnWriteArrayList<>();
 
   /**
-   * @param answers to commands, by their first word; an empty one is silence
+   * @param answers the replies, keyed by the first word of the command; an empty reply sends
+   *     nothing
    */
   MailServerStub(LocalhostCertificate certificate, Map<String, String> answers) throws Exception {
     this.tls = certificate.serving();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Letters to a real mail server, and to one that does not do what it should. */
+/** Sends email to a real SMTP server and to a misbehaving one. */
 class SmtpCarrierIT {
 
   private static final int TIMEOUT_MILLIS = 60_000;
@@ -80,7 +80,7 @@ class SmtpCarrierIT {
       assertThat(second.getHeader("Bcc")).isNull();
       assertThat(second.getSubject()).isEqualTo("y Bcc: a@b.example");
 
-      // It offers no STARTTLS, and the letter is not sent in the open.
+      // The server does not offer STARTTLS, so the email must not be sent unencrypted.
       assertThat(carrier(server.getSmtp().getPort(), Security.STARTTLS).carry(LETTER))
           .isInstanceOf(Outcome.Later.class);
       assertThat(server.getReceivedMessages()).hasSize(2);

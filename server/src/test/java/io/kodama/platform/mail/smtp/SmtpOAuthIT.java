@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** SMTP authentication with XOAUTH2 and the client credentials grant. */
+/** Tests SMTP authentication with XOAUTH2 and the client credentials grant. */
 class SmtpOAuthIT {
 
   private static final Letter EMAIL = new Letter("ann@office.example", "Morino", "Hello", "Hello");

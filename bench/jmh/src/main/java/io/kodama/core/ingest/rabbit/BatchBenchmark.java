@@ -20,9 +20,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/**
- * Drafts into one frame of the ingest log, as a gateway writes it, and out, as a worker reads it.
- */
+/** Measures encoding drafts into one ingest log frame (gateway) and decoding it (worker). */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -31,7 +29,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(1)
 public class BatchBenchmark {
 
-  /** Drafts of 100 characters in a frame. */
+  /** Number of 100-character drafts per frame. */
   @Param({"1", "100"})
   public int drafts;
 

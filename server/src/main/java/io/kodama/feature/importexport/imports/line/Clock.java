@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Days and times of day, as phones and computers write them in Japanese and English. */
+/** Parses dates and times as LINE's mobile and desktop apps write them in Japanese and English. */
 final class Clock {
 
   private static final Pattern DAY =
@@ -31,7 +31,7 @@ final class Clock {
   private static final Pattern DIGITS = Pattern.compile("\\d+");
   private static final Pattern LETTERS = Pattern.compile("\\p{L}+");
 
-  /** Longest line that can be a day. */
+  /** Maximum length of a date heading. */
   private static final int LONGEST_DAY = 40;
 
   private Clock() {}
@@ -94,7 +94,7 @@ final class Clock {
   /**
    * A line that begins with a time of day.
    *
-   * @param isTabbed whether a tab stands behind the time
+   * @param isTabbed whether a tab follows the time
    */
   record Timed(LocalTime time, boolean isTabbed, String rest) {}
 

@@ -7,15 +7,15 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Who wrote a line, where only blanks stand between a name and a text. A name of two words shows
- * itself by the second, which follows the first each time. One thread.
+ * Finds the author's name in a LINE desktop export, where only a space separates name and text. A
+ * two-word name is recognized when the same second word always follows the first. Not thread-safe.
  */
 final class ComputerNames {
 
-  /** So often at least. */
+  /** Minimum number of occurrences needed to recognize a two-word name. */
   private static final int OFTEN = 3;
 
-  /** What the application tells, though blanks make it look like somebody's words. */
+  /** System notices, which look like user messages because they contain spaces. */
   private static final Pattern NOTICE =
       Pattern.compile(
           ".*(unsent a message|(joined|left|created) the (group|chat)|(added|invited) .* to the group"
@@ -57,7 +57,7 @@ final class ComputerNames {
     }
   }
 
-  /** How long the name is at the beginning of a line. */
+  /** Returns the length of the name at the start of a line. */
   int length(String rest) {
     int end = rest.indexOf(' ');
     String first = rest.substring(0, end);

@@ -5,9 +5,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the first line of a phone's file says.
+ * The first line of a LINE mobile export.
  *
- * @param name of the other person, or of the group
+ * @param name the name of the other user or of the group
  */
 record Heading(String name, boolean isOfTwo) {
 

@@ -30,13 +30,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A talk that somebody saved as a text. Phones put tabs between time, name and text, and quotation
- * marks around a text of several lines, without saying which marks are their own; computers put
- * blanks, and nothing around.
+ * Reads a LINE chat history saved as text. Mobile exports separate time, name and text with tabs,
+ * and put quotation marks around multi-line text without distinguishing them from the sender's own.
+ * Desktop exports use spaces and no quoting.
  */
 public final class LineSource implements Source {
 
-  /** In characters; people write 10,000 at most. */
+  /** In characters. A message has at most 10,000. */
   private static final int LONGEST_LINE = 1 << 20;
 
   /** In characters. LINE allows 20. */
@@ -67,7 +67,7 @@ public final class LineSource implements Source {
     this.zone = zone;
   }
 
-  /** Whether a text begins as such a talk does. */
+  /** Returns true if these first lines look like a LINE chat history. */
   public static boolean isTalk(List<String> beginning) {
     boolean isAfterDay = false;
     for (String line : beginning) {
@@ -198,8 +198,8 @@ public final class LineSource implements Source {
   }
 
   /**
-   * A text whose first sign is a quotation mark: either the phone's, and then a later line ends
-   * with one, or the sender's. Two texts do not begin before one ends.
+   * Reads text that starts with a quotation mark. The mark was added by the app if a later line
+   * ends with one before another quoted message starts. Otherwise it belongs to the sender's text.
    */
   private String quoted(String first, Window lines) throws IOException {
     List<String> inner = new ArrayList<>();

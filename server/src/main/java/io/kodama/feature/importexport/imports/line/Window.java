@@ -8,7 +8,7 @@ import java.util.Iterator;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Lines, of which some are looked at before their turn. One thread. */
+/** A line reader with bounded lookahead. Not thread-safe. */
 final class Window implements AutoCloseable {
 
   private static final int MAX_LINES_AHEAD = 2_000;
@@ -40,12 +40,12 @@ final class Window implements AutoCloseable {
     return ahead.isEmpty() ? read() : ahead.remove();
   }
 
-  /** Of the line that came last, from 1. */
+  /** Returns the 1-based number of the last line read. */
   long number() {
     return number;
   }
 
-  /** What comes after, as far as somebody goes on asking. */
+  /** Reads the following lines without consuming them. */
   interface Look {
 
     /** Returns null at the end of the file, or after 2,000 lines or a million characters. */

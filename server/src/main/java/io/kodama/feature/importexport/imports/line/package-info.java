@@ -1,4 +1,4 @@
-/** What LINE lets people take along. */
+/** Reads LINE chat history exports. */
 @NullMarked
 package io.kodama.feature.importexport.imports.line;
 

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The channels of all teams and the talks of a few. Who is in them stands with the people, so that
- * they can be told of when everything was read. One thread.
+ * Collects the channels of all teams and the direct channels. Memberships are listed with the
+ * users, so rooms are passed to the sink only after the whole export is read. Not thread-safe.
  */
 final class Channels {
 
@@ -35,7 +35,7 @@ final class Channels {
   private final Map<String, String> headers = new HashMap<>();
   private final MemoryBudget budget = new MemoryBudget("channels and memberships");
 
-  /** Of a channel, or of the one that a post is in. */
+  /** Returns the source id of a channel, or of the channel that contains a post. */
   static String id(JsonNode value) {
     String name = value.path("channel").asText(value.path("name").asText(""));
     return id(value.path("team").asText(""), name);
@@ -86,7 +86,9 @@ final class Channels {
     }
   }
 
-  /** The talk of some people, in whatever order they stand. */
+  /**
+   * Adds a direct channel and returns its id, which does not depend on the order of its members.
+   */
   String addDirect(JsonNode value) {
     Set<String> people = new TreeSet<>();
     for (String field : List.of("members", "channel_members", "participants")) {

@@ -16,14 +16,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A line for each team, channel, person and post, in whatever order. */
+/** Reads a Mattermost bulk export: one JSON line per team, channel, user and post, in any order. */
 public final class MattermostSource implements Source {
 
   private static final Pattern RECORD =
       Pattern.compile(
           "\"type\"\\s*:\\s*\"(version|team|channel|user|bot|post|direct_channel|direct_post|emoji)\"");
 
-  /** Before kana, Han and Hangul, in which the family name comes first. */
+  /**
+   * The start of the kana, Han and Hangul ranges. Names in these scripts put the family name first.
+   */
   private static final int FIRST_KANA = 0x3040;
 
   private final Bundle bundle;
@@ -33,7 +35,7 @@ public final class MattermostSource implements Source {
     this.bundle = bundle;
   }
 
-  /** Whether a line is one of such an export. */
+  /** Returns true if a line is a record of a Mattermost export. */
   public static boolean isRecord(String line) {
     return line.stripLeading().startsWith("{") && RECORD.matcher(line).find();
   }
@@ -116,7 +118,7 @@ public final class MattermostSource implements Source {
         user.path("delete_at").asLong() == 0);
   }
 
-  /** A post, and its answers behind it. */
+  /** Reads a post and then its replies. */
   private void thread(String room, JsonNode post, String place, Sink sink) throws IOException {
     long time = post.path("create_at").asLong();
     String root = time + "/" + post.path("user").asText("");

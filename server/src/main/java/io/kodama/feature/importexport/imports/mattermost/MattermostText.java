@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a post says. It is Markdown already, in which people and emoji have names. */
+/**
+ * Converts the text of a Mattermost post. It is already Markdown; only mentions and emoji
+ * shortcodes are converted.
+ */
 final class MattermostText {
 
   private static final Pattern MENTION =

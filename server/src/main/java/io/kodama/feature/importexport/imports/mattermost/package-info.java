@@ -1,4 +1,4 @@
-/** What Mattermost's bulk export has, and whatever else writes the same. */
+/** Reads Mattermost bulk exports and compatible files from other tools. */
 @NullMarked
 package io.kodama.feature.importexport.imports.mattermost;
 

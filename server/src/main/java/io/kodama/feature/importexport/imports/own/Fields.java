@@ -28,7 +28,7 @@ final class Fields {
   }
 
   /**
-   * @param longest in code points
+   * @param longest the maximum length in code points
    */
   static @Nullable String line(JsonNode value, int longest) {
     String text = text(value);

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The lines that {@code ./kodama export} writes. */
+/** Reads the JSON lines that {@code ./kodama export} writes. */
 public final class KodamaSource implements Source {
 
   private static final int VERSION = 1;
@@ -37,7 +37,7 @@ public final class KodamaSource implements Source {
     this.bundle = bundle;
   }
 
-  /** Whether a line is the first of such an export. */
+  /** Returns true if a line is the header of a Kodama export. */
   public static boolean isFirst(String line) {
     return FIRST.matcher(line).lookingAt();
   }

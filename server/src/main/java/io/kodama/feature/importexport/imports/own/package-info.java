@@ -1,4 +1,4 @@
-/** What another Kodama exported. */
+/** Reads exports of another Kodama server. */
 @NullMarked
 package io.kodama.feature.importexport.imports.own;
 

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The team's own emoji. Slack leaves them out of an export; who wants them puts beside it what its
- * API answers to <a href="https://docs.slack.dev/reference/methods/emoji.list">emoji.list</a>, and
- * some tools their pictures too.
+ * Reads custom emoji. Slack omits them from exports, but an administrator can add the response of
+ * <a href="https://docs.slack.dev/reference/methods/emoji.list">emoji.list</a>, and some tools also
+ * add the images.
  */
 final class SlackEmoji {
 
@@ -65,7 +65,7 @@ final class SlackEmoji {
     return images;
   }
 
-  /** Some tools write more than the address. */
+  /** Some tools write an object instead of a plain URL. */
   private static String url(JsonNode emoji) {
     return emoji.isObject() ? emoji.path("url").asText("") : emoji.asText("");
   }

@@ -20,10 +20,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** Makes messages of what a day's file says. One thread. */
+/** Converts the records of a day file to messages. Not thread-safe. */
 final class SlackMessages {
 
-  /** Told by Slack, not by people. Whatever is missing here is kept with its text. */
+  /** Subtypes of system notices. Messages of any other subtype are imported with their text. */
   private static final Set<String> SYSTEM =
       Set.of(
           "channel_join",
@@ -124,7 +124,10 @@ final class SlackMessages {
     }
   }
 
-  /** Before people are named in it: texts can hold anything. */
+  /**
+   * Cleans all strings before mention placeholders are inserted, because exported text can contain
+   * any character.
+   */
   private static JsonNode clean(JsonNode node) {
     switch (node) {
       case com.fasterxml.jackson.databind.node.ObjectNode object ->
@@ -166,7 +169,7 @@ final class SlackMessages {
   private List<SourceFile> files(JsonNode message) {
     List<JsonNode> all = new ArrayList<>();
     message.path("files").forEach(all::add);
-    if (message.hasNonNull("file") && all.isEmpty()) { // as it was until 2018
+    if (message.hasNonNull("file") && all.isEmpty()) { // the format used until 2018
       all.add(message.path("file"));
     }
     for (JsonNode attachment : message.path("attachments")) {
@@ -190,7 +193,7 @@ final class SlackMessages {
     return files;
   }
 
-  /** A time is seconds with a point in them, and the id of a message too. */
+  /** Parses a Slack timestamp, which is decimal seconds and also serves as the message id. */
   private static Optional<Long> micros(String ts) {
     if (!TS.matcher(ts).matches()) {
       return Optional.empty();

@@ -126,7 +126,7 @@ public final class SlackSource implements Source {
     JsonRecords.array(archive.open(file), file, kind, sink, handler);
   }
 
-  /** Reads lists ahead of their turn. Malformed records are reported in the second pass. */
+  /** Reads lists in a preliminary pass. Malformed records are reported in the second pass. */
   private void preview(List<String> lists, Consumer<JsonNode> action) throws IOException {
     for (String file : layout.find(lists)) {
       each(file, Kind.OTHER, new Discarding(), (record, _) -> action.accept(record));

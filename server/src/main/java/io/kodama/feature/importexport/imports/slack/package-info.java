@@ -1,4 +1,4 @@
-/** What Slack lets people take along. */
+/** Reads Slack exports. */
 @NullMarked
 package io.kodama.feature.importexport.imports.slack;
 

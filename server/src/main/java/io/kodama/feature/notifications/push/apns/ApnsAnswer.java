@@ -10,16 +10,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Apple says, and what follows from it. Only status 410 says that a device is gone; {@code
- * BadDeviceToken} answers a wrong {@code push.apns-url} too. Source: <a
- * href="https://developer.apple.com/documentation/usernotifications/handling-notification-responses-from-apns">answers</a>.
+ * Interprets an APNs response. Only status 410 means that a device is gone; {@code BadDeviceToken}
+ * is also returned for a wrong {@code push.apns-url}. Source: <a
+ * href="https://developer.apple.com/documentation/usernotifications/handling-notification-responses-from-apns">responses</a>.
  *
- * @param reason Apple's word for what is wrong; empty when there is none
- * @param since when Apple knew that a device is gone; null when it did not say
+ * @param reason Apple's error code; empty if there is none
+ * @param since when Apple detected that the device is gone; null if not reported
  */
 record ApnsAnswer(HttpResponse<String> response, String reason, @Nullable Instant since) {
 
-  /** What failed in Apple's service may be sent again after this time. */
+  /** The retry delay after an APNs server error. */
   private static final Duration AFTER_FAILURE = Duration.ofMinutes(15);
 
   private static final Duration AFTER_TOO_MANY = Duration.ofMinutes(1);
@@ -46,7 +46,7 @@ record ApnsAnswer(HttpResponse<String> response, String reason, @Nullable Instan
         since.find() ? Instant.ofEpochMilli(Long.parseLong(since.group(1))) : null);
   }
 
-  /** Our token is too old, or so Apple's clock says. */
+  /** Returns true if the provider token has expired by Apple's clock. */
   boolean wantsNewToken() {
     return reason.equals("ExpiredProviderToken");
   }
@@ -74,7 +74,7 @@ record ApnsAnswer(HttpResponse<String> response, String reason, @Nullable Instan
       return new PushOutcome.Gone(why, since);
     }
     if (response.statusCode() == 404) {
-      return new PushOutcome.Refused(why); // the path is wrong, not the device
+      return new PushOutcome.Refused(why); // the path is wrong; the device may still exist
     }
     PushOutcome outcome = HttpService.outcome(response, now);
     return outcome instanceof PushOutcome.Later later && response.statusCode() >= 500

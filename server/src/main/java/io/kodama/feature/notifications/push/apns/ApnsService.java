@@ -27,17 +27,20 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * Apple's push service. Sources: <a
+ * Sends notifications through the Apple Push Notification service (APNs). Sources: <a
  * href="https://developer.apple.com/documentation/usernotifications/sending-notification-requests-to-apns">requests</a>,
  * <a
  * href="https://developer.apple.com/documentation/usernotifications/establishing-a-token-based-connection-to-apns">tokens</a>.
  */
 public final class ApnsService implements PushService {
 
-  /** Apple takes no token that is older than an hour; this leaves room for clocks that differ. */
+  /** Apple rejects tokens older than an hour. This leaves a margin for clock skew. */
   private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(40);
 
-  /** Apple refuses connections on which tokens change more often, whatever it said of the last. */
+  /**
+   * Apple rejects connections on which the token changes more often, even if it rejected the
+   * previous token.
+   */
   private static final Duration SHORTEST_LIFETIME = Duration.ofMinutes(20);
 
   private final HttpService http;
@@ -46,8 +49,8 @@ public final class ApnsService implements PushService {
   private final Renewed<IOException> token;
 
   /**
-   * @param http becomes this service's to close
-   * @throws IOException when the key file cannot be read
+   * @param http owned and closed by this service
+   * @throws IOException if the key file cannot be read
    */
   public ApnsService(HttpService http, Apns config, InstantSource clock) throws IOException {
     this.http = http;

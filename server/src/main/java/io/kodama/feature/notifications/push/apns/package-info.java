@@ -1,4 +1,4 @@
-/** Adapter: iOS apps, through Apple's push service: HTTP/2, with a token that we sign. */
+/** Push notifications for iOS apps through APNs, over HTTP/2 with a token that the server signs. */
 @NullMarked
 package io.kodama.feature.notifications.push.apns;
 

@@ -10,12 +10,13 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * What Google says, and what follows from it. Sources: <a
+ * Interprets an FCM response. Sources: <a
  * href="https://firebase.google.com/docs/cloud-messaging/error-codes">error codes</a>, <a
- * href="https://firebase.google.com/docs/cloud-messaging/scale-fcm">waiting</a>, <a
- * href="https://firebase.google.com/docs/cloud-messaging/manage-tokens">which tokens are gone</a>.
+ * href="https://firebase.google.com/docs/cloud-messaging/scale-fcm">retries</a>, <a
+ * href="https://firebase.google.com/docs/cloud-messaging/manage-tokens">invalid tokens</a>.
  *
- * @param code FCM's own; empty when the answer is of somebody before it
+ * @param code the FCM error code; empty if the response came from a proxy or gateway in front of
+ *     FCM
  */
 record FcmAnswer(HttpResponse<String> response, String code, String message) {
 
@@ -24,7 +25,10 @@ record FcmAnswer(HttpResponse<String> response, String code, String message) {
   private static final Duration AFTER_TOO_MANY = Duration.ofMinutes(1);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
 
-  /** The only way to tell a token that never was one from a fault in what we send. */
+  /**
+   * This text is the only way to distinguish an invalid registration token from an error in the
+   * request.
+   */
   private static final String NO_TOKEN = "registration token is not a valid";
 
   private static final String PROJECT =
@@ -49,11 +53,14 @@ record FcmAnswer(HttpResponse<String> response, String code, String message) {
     try {
       return JSON.readTree(body).path("error");
     } catch (JsonProcessingException e) {
-      return JSON.createObjectNode(); // a proxy's page, say
+      return JSON.createObjectNode(); // for example, a proxy's error page
     }
   }
 
-  /** Our token is not taken; not one that Google would need for somebody else. */
+  /**
+   * Returns true if the server's access token was rejected, as opposed to Google's credentials for
+   * a third-party service.
+   */
   boolean wantsNewToken() {
     return response.statusCode() == 401 && !code.equals("THIRD_PARTY_AUTH_ERROR");
   }

@@ -28,7 +28,7 @@ import java.time.InstantSource;
 import java.util.Objects;
 
 /**
- * Firebase Cloud Messaging. Sources: <a
+ * Sends notifications through Firebase Cloud Messaging (FCM). Sources: <a
  * href="https://firebase.google.com/docs/reference/fcm/rest/v1/projects.messages">messages</a>, <a
  * href="https://developers.google.com/identity/protocols/oauth2/service-account#httprest">tokens</a>.
  */
@@ -38,14 +38,14 @@ public final class FcmService implements PushService {
   private static final String SCOPE = "https://www.googleapis.com/auth/firebase.messaging";
   private static final String GRANT = "urn:ietf:params:oauth:grant-type:jwt-bearer";
 
-  /** A token is renewed so long before its end. */
+  /** A token is renewed this long before it expires. */
   private static final Duration MARGIN = Duration.ofMinutes(5);
 
   private static final String KEY =
       "push.fcm-key-file must hold a key that is still valid in Google's console, and this"
           + " machine's clock must be right";
 
-  /** Google gives this account no token, however often it is asked. */
+  /** Thrown when Google permanently denies this account an access token. */
   private static final class NoTokenException extends IOException {
 
     private static final long serialVersionUID = 1;
@@ -62,8 +62,8 @@ public final class FcmService implements PushService {
   private final Renewed<IOException> token;
 
   /**
-   * @param http becomes this service's to close
-   * @throws IOException when the key file cannot be read
+   * @param http owned and closed by this service
+   * @throws IOException if the key file cannot be read
    */
   public FcmService(HttpService http, Fcm config, InstantSource clock) throws IOException {
     this.http = http;
@@ -124,7 +124,10 @@ public final class FcmService implements PushService {
     json.writeEndObject();
   }
 
-  /** Shown by the system. While the device is off, the next one of any room takes its place. */
+  /**
+   * Writes a message that the system displays. While the device is offline, the next one for any
+   * room replaces it.
+   */
   private static void writeNotification(JsonGenerator json, Notification notification)
       throws IOException {
     String total = notification.total();
@@ -145,8 +148,8 @@ public final class FcmService implements PushService {
   }
 
   /**
-   * Shown by the app. Without a key by which later ones take its place: Google keeps four of those
-   * for a device, and a hundred others.
+   * Writes a data message that the app displays. It has no collapse key, because Google keeps only
+   * four collapsible messages per device but 100 others.
    */
   private static void writeData(JsonGenerator json, Notification notification) throws IOException {
     json.writeObjectFieldStart("data");
@@ -159,7 +162,7 @@ public final class FcmService implements PushService {
     json.writeEndObject();
   }
 
-  /** Begins what concerns Android alone. */
+  /** Opens the Android-specific object. The caller closes it. */
   private static void writeDelivery(JsonGenerator json, Notification notification)
       throws IOException {
     json.writeObjectFieldStart("android");

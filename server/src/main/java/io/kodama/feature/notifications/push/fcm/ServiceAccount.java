@@ -10,9 +10,9 @@ import java.nio.file.Path;
 import java.security.PrivateKey;
 
 /**
- * Who we are to Google.
+ * The Google service account credentials.
  *
- * @param tokenUri where tokens are given out
+ * @param tokenUri the OAuth token endpoint
  */
 record ServiceAccount(
     String projectId, String clientEmail, String keyId, PrivateKey key, URI tokenUri) {
@@ -20,9 +20,9 @@ record ServiceAccount(
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
-   * Reads the file that Google's console gives out.
+   * Reads a key file downloaded from the Google console.
    *
-   * @throws IOException when it is no such file
+   * @throws IOException if it is not a service account file
    */
   static ServiceAccount read(Path file) throws IOException {
     JsonNode fields = JSON.readTree(Files.readAllBytes(file));
@@ -46,7 +46,7 @@ record ServiceAccount(
     return text;
   }
 
-  /** Without the key. */
+  /** Omits the key. */
   @Override
   public String toString() {
     return "ServiceAccount[" + clientEmail + "]";

@@ -1,4 +1,4 @@
-/** Adapter: Android apps, through Firebase Cloud Messaging's HTTP v1 API. */
+/** Push notifications for Android apps through the Firebase Cloud Messaging HTTP v1 API. */
 @NullMarked
 package io.kodama.feature.notifications.push.fcm;
 

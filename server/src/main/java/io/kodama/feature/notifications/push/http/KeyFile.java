@@ -6,14 +6,14 @@ import java.security.PrivateKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 
-/** Private keys as services give them out: PKCS #8 in PEM (RFC 7468). */
+/** Reads private keys in the format that push services issue: PKCS #8 in PEM (RFC 7468). */
 public final class KeyFile {
 
   private KeyFile() {}
 
   /**
    * @param algorithm {@code EC} or {@code RSA}
-   * @throws IllegalArgumentException for anything else; does not say what it was
+   * @throws IllegalArgumentException if the key is invalid; the message does not include the input
    */
   public static PrivateKey read(String pem, String algorithm) {
     String base64 = pem.replaceAll("-----(BEGIN|END) PRIVATE KEY-----", "").replaceAll("\\s", "");

@@ -8,16 +8,19 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Writes bodies of calls, and what all of them say of a notification. */
+/** Writes push request bodies and the notification fields that all of them share. */
 public final class NotificationJson {
 
-  /** An emoji takes four bytes; escaped it would take twelve of the 4,096 that services bear. */
+  /**
+   * An emoji takes four bytes in UTF-8. Escaped, it would take twelve of the 4,096 that services
+   * allow.
+   */
   private static final JsonFactory JSON =
       JsonFactory.builder().enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8).build();
 
   private NotificationJson() {}
 
-  /** Writes into the one object that a body is. */
+  /** Writes the fields of the body's top-level object. */
   @FunctionalInterface
   public interface Fields {
     void write(JsonGenerator json) throws IOException;
@@ -35,7 +38,10 @@ public final class NotificationJson {
     return out.toByteArray();
   }
 
-  /** Room, message and count; texts, as some services want nothing else. */
+  /**
+   * Writes the room, sequence number and count as strings, because some services accept no other
+   * type.
+   */
   public static void writeFacts(JsonGenerator json, Notification notification) throws IOException {
     json.writeStringField("room_id", notification.roomId().toString());
     json.writeStringField("seq", Long.toString(notification.seq()));

@@ -5,27 +5,27 @@ import java.time.InstantSource;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A token that is good for a while: made when it is needed, by one thread, and used by all until it
- * is time for another.
+ * Caches an expiring token. One thread creates it on demand, and all threads share it until it is
+ * due for renewal.
  *
- * @param <E> why none can be made
+ * @param <E> the exception thrown if no token can be created
  */
 public final class Renewed<E extends Exception> {
 
   /**
-   * @param until when to make another
-   * @param notBefore until then it is used, whatever the service says of it: some do not bear that
-   *     tokens change often
+   * @param until when to renew it
+   * @param notBefore the earliest time to replace it, even if the service rejects it, because some
+   *     services limit how often tokens may change
    */
   public record Token(String value, Instant until, Instant notBefore) {
 
-    /** One that may be replaced at any time. */
+    /** Creates a token that may be replaced at any time. */
     public Token(String value, Instant until) {
       this(value, until, Instant.MIN);
     }
   }
 
-  /** Makes one; may block. */
+  /** Creates a token. May block. */
   @FunctionalInterface
   public interface Maker<E extends Exception> {
     Token make() throws E, InterruptedException;
@@ -57,7 +57,7 @@ public final class Renewed<E extends Exception> {
     }
   }
 
-  /** The service does not take this one any more: it is replaced as soon as it may be. */
+  /** Marks a token as rejected by the service. It is replaced at the earliest allowed time. */
   public void refused(String value) {
     lock.lock();
     try {

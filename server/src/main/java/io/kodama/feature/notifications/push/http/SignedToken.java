@@ -6,14 +6,13 @@ import java.security.PrivateKey;
 import java.security.Signature;
 import java.util.Base64;
 
-/** A JSON Web Token (RFC 7519) as services want it from us: signed with ES256 or RS256. */
+/** Signs JSON Web Tokens (RFC 7519) for push services, with ES256 or RS256. */
 public final class SignedToken {
 
   private SignedToken() {}
 
   /**
-   * @param header what stands in the header besides the algorithm, JSON without braces; may be
-   *     empty
+   * @param header additional header fields, as JSON without braces; may be empty
    * @param claims a JSON object
    */
   public static String sign(PrivateKey key, String header, String claims) {

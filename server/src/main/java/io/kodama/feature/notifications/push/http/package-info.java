@@ -1,6 +1,6 @@
 /**
- * What adapters share that speak to a service over HTTP: the client with its bounds, what a status
- * means, signed tokens.
+ * Shared HTTP support for the adapters: a client with time and size limits, the interpretation of
+ * status codes, and signed tokens.
  */
 @NullMarked
 package io.kodama.feature.notifications.push.http;

@@ -8,7 +8,7 @@ import io.kodama.platform.outbound.PushOutcome;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes notifications to the log, where an operator has allowed it ({@code push.log}). */
+/** Writes notifications to the server log, if the operator has enabled {@code push.log}. */
 public final class LogService implements PushService {
 
   private static final Logger LOG = LoggerFactory.getLogger(LogService.class);

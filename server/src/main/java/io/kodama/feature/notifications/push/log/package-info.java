@@ -1,4 +1,4 @@
-/** Adapter: the server's log, for development. */
+/** Writes push notifications to the server log, for development. */
 @NullMarked
 package io.kodama.feature.notifications.push.log;
 

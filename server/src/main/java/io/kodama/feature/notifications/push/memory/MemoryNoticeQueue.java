@@ -14,10 +14,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** A bounded queue for each kind, and some virtual threads that take from it. Thread-safe. */
+/** A bounded in-memory queue per kind, consumed by a few virtual threads. Thread-safe. */
 public final class MemoryNoticeQueue implements NoticeQueue {
 
-  /** Batches that wait; more would only grow old here. */
+  /** The queue capacity in batches. More would only go stale. */
   private static final int WAITING = 2 * BATCHES_AT_ONCE;
 
   private static final Duration GRACE = Duration.ofSeconds(12);
@@ -67,7 +67,7 @@ public final class MemoryNoticeQueue implements NoticeQueue {
     try {
       handler.send(batch);
     } catch (RuntimeException | Error e) {
-      job.failed(e); // the notifications come due again
+      job.failed(e); // the notifications become due again
     }
   }
 

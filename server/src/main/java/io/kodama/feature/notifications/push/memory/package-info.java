@@ -1,4 +1,4 @@
-/** Adapter: notices handed over within one process. */
+/** The notification queue within a single process. */
 @NullMarked
 package io.kodama.feature.notifications.push.memory;
 

@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** A connection that is made again when it is lost, within seconds. Any thread. */
+/** A RabbitMQ connection that reconnects within seconds after a loss. Thread-safe. */
 final class Link implements AutoCloseable {
 
   private static final Duration GRACE = Duration.ofSeconds(12);
@@ -35,14 +35,14 @@ final class Link implements AutoCloseable {
   private final Thread keeper;
   private volatile @Nullable Connection connection;
 
-  /** Makes a new connection useful, on the thread that keeps it. */
+  /** Initializes a new connection, on the reconnect thread. */
   interface Setup {
     void apply(Connection made) throws IOException;
   }
 
   /**
    * @param urls the broker's nodes, tried in turn
-   * @param name what RabbitMQ shows it as
+   * @param name the connection name that RabbitMQ shows
    */
   Link(List<String> urls, String name, Setup setup) {
     this.nodes = urls.stream().map(Link::node).toList();
@@ -75,7 +75,7 @@ final class Link implements AutoCloseable {
   }
 
   /**
-   * @throws IOException when there is no connection now
+   * @throws IOException if there is currently no connection
    */
   Channel channel() throws IOException {
     Connection open = connection;
@@ -125,7 +125,7 @@ final class Link implements AutoCloseable {
         .toList();
   }
 
-  /** Idempotent; waits for an attempt to connect. */
+  /** Idempotent. Waits for a connection attempt in progress. */
   @Override
   public void close() {
     closing.countDown();

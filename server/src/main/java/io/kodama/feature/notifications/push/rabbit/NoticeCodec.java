@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A batch of notices as bytes: a version, the time until which they are taken in milliseconds,
- * their number, then room, user and device of each. Big-endian.
+ * Encodes a batch of notifications: a version, the lease expiry in milliseconds, the count, then
+ * the room, user and device of each. Big-endian.
  */
 final class NoticeCodec {
 
@@ -26,7 +26,7 @@ final class NoticeCodec {
   private NoticeCodec() {}
 
   /**
-   * @param notices at least one, all taken at once
+   * @param notices at least one, all with the same lease
    */
   static byte[] encode(List<Due> notices) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(16 + 48 * notices.size());
@@ -46,7 +46,7 @@ final class NoticeCodec {
   }
 
   /**
-   * @throws IOException when the bytes are no such batch
+   * @throws IOException if the bytes are not a valid batch
    */
   static List<Due> decode(PushKind kind, byte[] bytes) throws IOException {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {

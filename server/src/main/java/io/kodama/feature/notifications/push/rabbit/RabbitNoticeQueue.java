@@ -27,18 +27,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One queue for each kind, {@code kodama.push.<kind>}, whose batches go to whichever process has
- * time for them. Thread-safe; blocks.
+ * One RabbitMQ queue per kind, {@code kodama.push.<kind>}, whose batches go to any process with
+ * capacity. Thread-safe; blocks.
  *
- * <p>The queues are quorum queues, which RabbitMQ 3.10 and 4 know alike. A batch is forgotten after
- * a minute, when its notices have come due again; and past {@value #MAX_BATCHES} batches none is
- * taken in. Delays are not RabbitMQ's business: without plugins it has none that others could
- * overtake, so the store keeps the time.
+ * <p>The queues are quorum queues, which RabbitMQ 3.10 and 4 both support. A batch expires after a
+ * minute, when its notifications have become due again, and publishes are rejected beyond {@value
+ * #MAX_BATCHES} batches. Delays are kept in the store, because without plugins RabbitMQ has no
+ * delayed messages that others can overtake.
  *
- * <p>One connection puts in and another takes out: RabbitMQ stops reading from one that publishes
- * while it is short of memory or disk, and what it hands out must be acknowledged then too. What
- * was not acknowledged when a connection is lost goes to somebody else, who finds in the store
- * whether it was sent.
+ * <p>Publishing and consuming use separate connections: RabbitMQ blocks a publishing connection
+ * while it is low on memory or disk, and deliveries must still be acknowledged then. A batch that
+ * is unacknowledged when a connection is lost goes to another consumer, which checks the store to
+ * see whether it was sent.
  */
 public final class RabbitNoticeQueue implements NoticeQueue {
 
@@ -70,7 +70,7 @@ public final class RabbitNoticeQueue implements NoticeQueue {
 
   /**
    * @param urls the broker's nodes, tried in turn
-   * @param name what RabbitMQ shows this process as
+   * @param name the client name that RabbitMQ shows for this process
    */
   public RabbitNoticeQueue(List<String> urls, String name) {
     this(urls, name, CONFIRM_TIMEOUT);
@@ -97,9 +97,9 @@ public final class RabbitNoticeQueue implements NoticeQueue {
   }
 
   /**
-   * False at once while RabbitMQ is known to be short of memory or disk. A channel is kept when a
-   * confirm is late: what it was for may still come, and a connection that RabbitMQ does not read
-   * from cannot close one.
+   * Returns false immediately while RabbitMQ is known to be low on memory or disk. The channel is
+   * kept after a confirm timeout: the confirm may still arrive, and a blocked connection cannot
+   * close a channel.
    */
   @Override
   public synchronized boolean put(PushKind kind, List<Due> notices) throws InterruptedException {
@@ -180,13 +180,16 @@ public final class RabbitNoticeQueue implements NoticeQueue {
         });
   }
 
-  /** Acknowledged whatever comes of it: what was not sent comes due again by the store. */
+  /**
+   * Acknowledges the batch whatever the outcome. Unsent notifications become due again in the
+   * store.
+   */
   private void send(Channel channel, long delivery, PushKind kind, byte[] body, Handler handler) {
     try {
       try {
         handler.send(NoticeCodec.decode(kind, body));
       } catch (IOException | RuntimeException | Error e) {
-        job.failed(e); // the notifications come due again
+        job.failed(e); // the notifications become due again
       }
       channel.basicAck(delivery, false);
     } catch (IOException | ShutdownSignalException e) {
@@ -196,7 +199,7 @@ public final class RabbitNoticeQueue implements NoticeQueue {
     }
   }
 
-  /** Whether it is connected now; for readiness. */
+  /** Returns true if both connections are open. Used for readiness. */
   public boolean isReady() {
     return in.isOpen() && out.isOpen();
   }

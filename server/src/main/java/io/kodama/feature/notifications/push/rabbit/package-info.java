@@ -1,4 +1,4 @@
-/** Adapter: notices handed over through RabbitMQ, for a cluster. */
+/** The notification queue on RabbitMQ, for a cluster. */
 @NullMarked
 package io.kodama.feature.notifications.push.rabbit;
 

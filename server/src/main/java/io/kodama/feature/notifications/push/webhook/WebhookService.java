@@ -15,7 +15,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.InstantSource;
 
-/** A server of the operator's, by {@linkplain StandardWebhook signed calls}. */
+/**
+ * Sends notifications to a server run by the operator, as {@linkplain StandardWebhook signed
+ * requests}.
+ */
 public final class WebhookService implements PushService {
 
   private final HttpService http;
@@ -24,7 +27,7 @@ public final class WebhookService implements PushService {
   private final InstantSource clock;
 
   /**
-   * @param http becomes this service's to close
+   * @param http owned and closed by this service
    */
   public WebhookService(HttpService http, Webhook config, InstantSource clock) {
     this.http = http;
@@ -59,7 +62,7 @@ public final class WebhookService implements PushService {
               json.writeBooleanField("urgent", notification.urgent());
               json.writeNumberField("lifetime", notification.lifetime().toSeconds());
             });
-    // The same for each attempt, so that the receiver can tell a repetition.
+    // The same for each attempt, so that the receiver can detect duplicates.
     String id =
         "%s-%s-%s-%d"
             .formatted(
@@ -72,7 +75,8 @@ public final class WebhookService implements PushService {
       HttpResponse<String> answer = http.call(request);
       PushOutcome outcome = HttpService.outcome(answer, clock.instant());
       return outcome instanceof PushOutcome.Gone && answer.statusCode() == 404
-          ? new PushOutcome.Later(HttpService.why(answer), null) // the URL is wrong or being moved
+          ? new PushOutcome.Later(
+              HttpService.why(answer), null) // the URL is wrong or is being moved
           : outcome;
     } catch (IOException e) {
       return HttpService.outcome(e);

@@ -1,4 +1,4 @@
-/** Adapter: a server of the operator's, by signed calls in the form of Standard Webhooks. */
+/** Push notifications to a server run by the operator, signed according to Standard Webhooks. */
 @NullMarked
 package io.kodama.feature.notifications.push.webhook;
 

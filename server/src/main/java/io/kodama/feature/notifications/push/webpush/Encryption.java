@@ -17,27 +17,27 @@ import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Encrypts so that only the browser can read it, not the push service in between: RFC 8291, in the
- * content coding {@code aes128gcm} of RFC 8188, one record. Thread-safe.
+ * Encrypts a payload so that only the browser, and not the push service, can read it: RFC 8291 with
+ * the {@code aes128gcm} content coding of RFC 8188, in a single record. Thread-safe.
  */
 final class Encryption {
 
-  /** Longest text that every push service takes (RFC 8291, section 4). */
+  /** The largest plaintext that every push service accepts (RFC 8291, section 4). */
   static final int MAX_TEXT = 3993;
 
   private static final int SALT_BYTES = 16;
   private static final int RECORD_BYTES = 4096;
   private static final int TAG_BITS = 128;
 
-  /** Ends the last record; what would follow is padding. */
+  /** The padding delimiter of the last record. */
   private static final byte LAST = 2;
 
   private final SecureRandom random = new SecureRandom();
 
   /**
-   * @param browser the browser's public key, a point
-   * @param secret 16 bytes that the browser shares with us
-   * @throws InvalidKeySpecException when the browser's key is none
+   * @param browser the browser's public key, as a point
+   * @param secret the browser's 16-byte authentication secret
+   * @throws InvalidKeySpecException if the browser's key is invalid
    */
   byte[] encrypt(byte[] text, byte[] browser, byte[] secret) throws InvalidKeySpecException {
     byte[] salt = new byte[SALT_BYTES];
@@ -45,7 +45,7 @@ final class Encryption {
     return encrypt(text, browser, secret, P256.newPair(), salt);
   }
 
-  /** With a key pair and a salt that are used this once. */
+  /** Encrypts with the given key pair and salt, which must be used only once. */
   static byte[] encrypt(byte[] text, byte[] browser, byte[] secret, KeyPair own, byte[] salt)
       throws InvalidKeySpecException {
     if (text.length > MAX_TEXT) {

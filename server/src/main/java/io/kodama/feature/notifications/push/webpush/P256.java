@@ -16,7 +16,7 @@ import java.security.spec.ECPublicKeySpec;
 import java.security.spec.InvalidKeySpecException;
 import javax.crypto.KeyAgreement;
 
-/** Keys of the curve P-256 in the forms of Web Push: uncompressed points and bare numbers. */
+/** P-256 keys in the encodings of Web Push: uncompressed points and raw scalars. */
 final class P256 {
 
   static final int NUMBER_BYTES = 32;
@@ -38,7 +38,7 @@ final class P256 {
   }
 
   /**
-   * @throws InvalidKeySpecException when the bytes are no point of the curve
+   * @throws InvalidKeySpecException if the bytes are not a point on the curve
    */
   static ECPublicKey publicKey(byte[] point) throws InvalidKeySpecException {
     if (point.length != POINT_BYTES || point[0] != UNCOMPRESSED) {
@@ -57,7 +57,10 @@ final class P256 {
     }
   }
 
-  /** An agreement with a point that is elsewhere would give away our key, bit by bit. */
+  /**
+   * Prevents invalid-curve attacks, in which a key agreement with a point off the curve leaks bits
+   * of the private key.
+   */
   private static void requireOnCurve(ECPoint point, ECParameterSpec spec)
       throws InvalidKeySpecException {
     BigInteger p = ((java.security.spec.ECFieldFp) spec.getCurve().getField()).getP();
@@ -96,7 +99,7 @@ final class P256 {
     return number;
   }
 
-  /** What both sides of a pair of key pairs know. */
+  /** Returns the ECDH shared secret. */
   static byte[] agree(ECPrivateKey own, ECPublicKey other) {
     try {
       KeyAgreement agreement = KeyAgreement.getInstance("ECDH");
@@ -113,7 +116,7 @@ final class P256 {
   }
 
   private static void put(BigInteger number, byte[] target, int from) {
-    byte[] bytes = number.toByteArray(); // may begin with a zero for its sign, or be short
+    byte[] bytes = number.toByteArray(); // may have a leading sign byte, or be shorter
     int length = Math.min(bytes.length, NUMBER_BYTES);
     System.arraycopy(bytes, bytes.length - length, target, from + NUMBER_BYTES - length, length);
   }

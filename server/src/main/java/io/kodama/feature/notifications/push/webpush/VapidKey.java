@@ -11,12 +11,13 @@ import java.time.Instant;
 import java.util.Base64;
 
 /**
- * Who we are to push services (RFC 8292). A browser binds its subscription to the public key, so
- * that a new key makes all subscriptions worthless: one key for the whole life of an installation.
+ * The VAPID key that identifies this server to push services (RFC 8292). A browser binds its
+ * subscription to the public key, so a new key invalidates all subscriptions. An installation keeps
+ * one key permanently.
  */
 public final class VapidKey {
 
-  /** Half of what RFC 8292 allows, for clocks that are wrong. */
+  /** Half of the RFC 8292 maximum, to allow for clock skew. */
   private static final Duration LIFETIME = Duration.ofHours(12);
 
   private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
@@ -29,7 +30,7 @@ public final class VapidKey {
     this.point = point;
   }
 
-  /** A new key in the form that {@link #parse} reads. */
+  /** Generates a key in the format that {@link #parse} reads. */
   public static String generate() {
     KeyPair pair = P256.newPair();
     return BASE64.encodeToString(P256.number((ECPrivateKey) pair.getPrivate()))
@@ -38,8 +39,8 @@ public final class VapidKey {
   }
 
   /**
-   * @param text the private number and the public point, in base64url, with a dot between
-   * @throws IllegalArgumentException for anything else; does not say what it was
+   * @param text the private scalar and the public point in base64url, separated by a dot
+   * @throws IllegalArgumentException if the key is invalid; the message does not include the input
    */
   public static VapidKey parse(String text) {
     String[] parts = text.split("[.]", -1);
@@ -55,15 +56,15 @@ public final class VapidKey {
     }
   }
 
-  /** What browsers take as {@code applicationServerKey}. */
+  /** Returns the value that browsers use as {@code applicationServerKey}. */
   public String publicKey() {
     return BASE64.encodeToString(point);
   }
 
   /**
-   * The value of {@code Authorization} for one push service.
+   * Returns the {@code Authorization} header for one push service.
    *
-   * @param contact a {@code mailto:} or {@code https:} URL of whoever runs this server
+   * @param contact a {@code mailto:} or {@code https:} URL of the server's operator
    */
   String authorization(URI endpoint, String contact, Instant now) {
     String claims =

@@ -20,10 +20,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 
-/** Browsers, each through the push service that it has named. */
+/** Sends Web Push notifications, each through the push service that the browser specified. */
 public final class WebPushService implements PushService {
 
-  /** Names get wrong addresses when a name server fails or filters, so the device is kept. */
+  /** A failing or filtering DNS server can return wrong addresses, so the device is kept. */
   private static final String REACH =
       "a browser's push service is called at public addresses and with TLS only; if it is one of"
           + " your own, add its address to push.private-networks";
@@ -40,9 +40,9 @@ public final class WebPushService implements PushService {
   private final Encryption encryption = new Encryption();
 
   /**
-   * @param http becomes this service's to close
-   * @param contact a {@code mailto:} or {@code https:} URL of whoever runs this server
-   * @param networks addresses that may be called though they are not public
+   * @param http owned and closed by this service
+   * @param contact a {@code mailto:} or {@code https:} URL of the server's operator
+   * @param networks non-public addresses that may be called
    */
   public WebPushService(
       HttpService http, VapidKey key, String contact, List<Network> networks, InstantSource clock) {
@@ -92,7 +92,7 @@ public final class WebPushService implements PushService {
     }
   }
 
-  /** What the web app's service worker shows. */
+  /** Returns the encrypted payload that the web app's service worker displays. */
   private byte[] encrypted(Subscription device, Notification notification)
       throws InvalidKeySpecException {
     byte[] text =

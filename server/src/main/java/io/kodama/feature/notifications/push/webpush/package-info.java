@@ -1,6 +1,7 @@
 /**
- * Adapter: browsers, through the push service that each of them names (RFC 8030). What is sent only
- * the browser can read (RFC 8291); we are known by a key (RFC 8292).
+ * Web Push: notifications for browsers, through the push service that each specifies (RFC 8030).
+ * Only the browser can decrypt the payload (RFC 8291), and a VAPID key identifies the server (RFC
+ * 8292).
  */
 @NullMarked
 package io.kodama.feature.notifications.push.webpush;

@@ -16,7 +16,7 @@ import org.apache.lucene.document.StringField;
 import org.apache.lucene.index.IndexOptions;
 import org.apache.lucene.index.Term;
 
-/** Makes documents of messages. One thread. */
+/** Converts messages to Lucene documents. Not thread-safe. */
 final class Documents {
 
   static final String ID = "id";
@@ -61,7 +61,9 @@ final class Documents {
 
   private static List<Piece> pieces(Message message) {
     List<Piece> pieces = new ArrayList<>(Pieces.of(message.content()));
-    if (!message.messageType().equals(Message.FILE_TYPE)) { // there the names are the text
+    if (!message
+        .messageType()
+        .equals(Message.FILE_TYPE)) { // in a file message, the content already is the file names
       for (Attachment file : message.files()) {
         pieces.addAll(Pieces.of(file.name()));
       }

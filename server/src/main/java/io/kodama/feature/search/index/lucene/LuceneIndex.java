@@ -40,9 +40,9 @@ import org.apache.lucene.store.FSDirectory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An index in a folder, sorted by age, so that a search ends with the first page of the newest.
- * What is written is seen by searches at most {@link #STALE} later, and only then is anything
- * written to the disk for it: an index that nobody asks costs little.
+ * A Lucene index in one directory. It is sorted newest first, so a search can terminate after the
+ * first page. Writes become visible to searches after at most {@link #STALE}. Only a search
+ * triggers the flush for that, so an index that is not searched is cheap.
  */
 final class LuceneIndex implements SearchIndex {
 
@@ -51,7 +51,7 @@ final class LuceneIndex implements SearchIndex {
   private static final double BUFFER_MB = 16;
   private static final String PLACES = "places";
 
-  /** The best are looked for among so many of the newest. */
+  /** The number of newest candidates that are ranked by relevance. */
   private static final int CONSIDERED = 2_000;
 
   private static final Sort NEWEST =
@@ -72,9 +72,9 @@ final class LuceneIndex implements SearchIndex {
   }
 
   /**
-   * Opens the index in a folder, or begins one there.
+   * Opens the index in a directory, creating it if necessary.
    *
-   * @throws IOException when the folder cannot be used, or another process uses it
+   * @throws IOException if the directory is unusable or in use by another process
    */
   static LuceneIndex open(Path folder) throws IOException {
     Files.createDirectories(folder);
@@ -229,11 +229,11 @@ final class LuceneIndex implements SearchIndex {
     try (Stream<Path> files = Files.list(folder)) {
       return files.mapToLong(file -> file.toFile().length()).sum();
     } catch (IOException e) {
-      return 0; // the folder is gone: the next search says so
+      return 0; // the directory is missing; the next search reports that
     }
   }
 
-  /** What was written since the last commit is read from the store again. */
+  /** Discards uncommitted writes. They are indexed again from the store. */
   @Override
   public void close() throws IOException {
     searchers.close();

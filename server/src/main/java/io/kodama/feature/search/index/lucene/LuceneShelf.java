@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Indexes in a folder, each in one of its own that names its form and its edition. */
+/** Stores each index in a subdirectory that is named after its format and generation. */
 public final class LuceneShelf implements IndexShelf {
 
   /**
-   * It tells everybody who starts a server how they might have started it; kept from collection.
+   * Logs advice about JVM options at every start, so it is silenced. The field keeps the logger
+   * from being garbage collected.
    */
   private static final Logger ADVICE =
       Logger.getLogger("org.apache.lucene.internal.vectorization.VectorizationProvider");
@@ -26,7 +27,7 @@ public final class LuceneShelf implements IndexShelf {
 
   private static final String FORM = "lucene-2-";
 
-  /** Has no tokens for the parts of identifiers and for operators; otherwise the same. */
+  /** The same format without tokens for identifier parts and operators. */
   private static final String PREVIOUS_FORM = "lucene-1-";
 
   private final Path home;

@@ -14,10 +14,10 @@ import org.apache.lucene.search.ConstantScoreQuery;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.TermQuery;
 
-/** What makes one message better than another that says the same. */
+/** Builds the scoring queries that order matching messages by relevance. */
 final class Rank {
 
-  /** What is newer counts more, in so many steps. */
+  /** The number of age buckets. Newer buckets score higher. */
   private static final int AGES = 4;
 
   private static final float BY_AGE = 0.5f;
@@ -29,8 +29,10 @@ final class Rank {
   private Rank() {}
 
   /**
-   * @param oldest id that is looked at
-   * @param newest id that is looked at
+   * Returns the scoring queries.
+   *
+   * @param oldest the lowest message ID that is ranked
+   * @param newest the highest message ID that is ranked
    */
   static List<Query> of(List<Selection> selections, long oldest, long newest) {
     List<Query> queries = new ArrayList<>();

@@ -27,13 +27,13 @@ import org.apache.lucene.search.TermInSetQuery;
 import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.util.BytesRef;
 
-/** Says to Lucene what is looked for. */
+/** Translates search criteria into Lucene queries. */
 final class Selections {
 
-  /** In so many rooms it is quicker to look at each message's room. */
+  /** Above this number of rooms, checking each message's doc value is faster than a term query. */
   private static final int FEW_ROOMS = 50;
 
-  /** So many pieces of a phrase narrow the search; the caller checks the whole phrase. */
+  /** Only this many segments of a phrase narrow the search; the caller checks the whole phrase. */
   private static final int MAX_PIECES = 32;
 
   private Selections() {}
@@ -56,7 +56,7 @@ final class Selections {
       said(phrase).forEach(query -> all.add(query, Occur.FILTER));
     }
     for (Phrase phrase : selection.without()) {
-      // Of one word the index knows for certain; about all else the text itself decides.
+      // The index is exact only for single words. Other exclusions are checked against the text.
       if (phrase.mode() == Mode.WORD && Pieces.of(phrase.text()).size() == 1) {
         said(phrase).forEach(query -> all.add(query, Occur.MUST_NOT));
       }
@@ -98,7 +98,7 @@ final class Selections {
     return new TermInSetQuery(field, values.stream().map(text).map(BytesRef::new).toList());
   }
 
-  /** What the words and letters of a phrase are in the index; each of them must be there. */
+  /** Returns the queries for a phrase, all of which must match. */
   static List<Query> said(Phrase phrase) {
     List<Piece> pieces = Pieces.of(phrase.text()).stream().limit(MAX_PIECES).toList();
     if (pieces.isEmpty()) {
@@ -129,10 +129,10 @@ final class Selections {
   }
 
   /**
-   * Matches the pieces at consecutive positions. Runs are matched by pairs of letters, which are
-   * rarer than single letters.
+   * Matches the segments at consecutive positions. Runs are matched by bigrams, which are rarer
+   * than single characters.
    *
-   * @param startsInWord whether the first piece is matched from a later part of an identifier
+   * @param startsInWord whether the first segment is matched from a later part of an identifier
    */
   private static Query inOrder(List<Piece> pieces, Mode mode, boolean startsInWord) {
     PhraseQuery.Builder phrase = new PhraseQuery.Builder();

@@ -7,7 +7,7 @@ import org.apache.lucene.analysis.TokenStream;
 import org.apache.lucene.analysis.tokenattributes.CharTermAttribute;
 import org.apache.lucene.analysis.tokenattributes.PositionIncrementAttribute;
 
-/** Hands tokens to Lucene. Used again for each document. One thread. */
+/** A token stream over a prepared list of tokens, reused for each document. Not thread-safe. */
 final class TokenFeed extends TokenStream {
 
   private final CharTermAttribute term = addAttribute(CharTermAttribute.class);

@@ -6,27 +6,30 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What stands in the index for a piece of text. A word stands as it is, and by its first letters,
- * as people look for it while they type. Letters without blanks between words stand alone and in
- * pairs. An identifier is also stored from each of its parts on, at the position of the word.
+ * Generates the index tokens for text segments. A word is indexed whole and by its prefixes, for
+ * search as you type. Scripts without spaces are indexed as unigrams and bigrams. An identifier is
+ * also indexed from the start of each of its parts, at the position of the word.
  */
 final class Tokens {
 
-  /** By so many first letters a word is found without looking through all that begin so. */
+  /**
+   * Prefixes up to this length are indexed, so they match without a scan of all terms that start
+   * with them.
+   */
   static final int BEGINNING = 3;
 
-  /** Longer words are found by their beginning. */
+  /** Longer words are truncated to this length. */
   static final int LONGEST = 64;
 
-  /** Goes before the first letters of a word, to tell them from words. */
+  /** Precedes a prefix token to distinguish it from a whole word. */
   private static final char BEGINS = '\u0001';
 
-  /** Goes before kanji that stand together, and are a word more often than not. */
+  /** Precedes a run of kanji, which is usually a word. */
   private static final char TOGETHER = '\u0002';
 
   /**
-   * Marks the position of a piece that follows an operator. Without it, every "new york" would be a
-   * candidate for the verbatim reading of {@code new -york}.
+   * Marks the position of a segment that follows an operator. Without it, every "new york" would be
+   * a candidate for the verbatim interpretation of {@code new -york}.
    */
   static final String OPERATOR = "\u0003";
 
@@ -36,7 +39,9 @@ final class Tokens {
   private static final int MOST_TOGETHER = 8;
 
   /**
-   * @param step how many places behind the token before: 0 or 1
+   * A token.
+   *
+   * @param step the position increment from the previous token: 0 or 1
    */
   record Token(String text, int step) {}
 
@@ -94,7 +99,9 @@ final class Tokens {
     }
   }
 
-  /** All kanji from there, when they begin there. */
+  /**
+   * Returns the run of kanji that starts at this offset, or an empty string if none starts there.
+   */
   private static String kanjiFrom(String run, int start) {
     if (start > 0 && isKanji(run.codePointBefore(start))) {
       return "";

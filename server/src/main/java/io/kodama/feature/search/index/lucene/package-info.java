@@ -1,4 +1,4 @@
-/** The index on Apache Lucene, in a folder of this server. */
+/** The Apache Lucene implementation of the search index, stored in a local directory. */
 @NullMarked
 package io.kodama.feature.search.index.lucene;
 

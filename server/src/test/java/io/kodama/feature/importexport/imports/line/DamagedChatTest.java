@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** LINE chat histories that were edited, damaged or saved in an unusual locale. */
+/** Tests LINE chat histories that were edited, damaged or saved in an unusual locale. */
 class DamagedChatTest {
 
   private static final String HEADING =

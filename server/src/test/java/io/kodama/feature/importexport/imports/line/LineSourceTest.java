@@ -23,7 +23,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Talks as phones and computers save them. */
+/** Tests LINE chat histories as saved by the mobile and desktop apps. */
 class LineSourceTest {
 
   private static final ZoneId TOKYO = ZoneId.of("Asia/Tokyo");

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Guests, bots, Enterprise Grid, and what an export has that Kodama does not. */
+/** Tests guests, bots, Enterprise Grid, and export content that Kodama does not support. */
 class SlackExportTest {
 
   private static final String DAY = "general/2026-01-01.json";
@@ -42,7 +42,7 @@ class SlackExportTest {
     put("channels.json", "[{'id':'C1','name':'general'}]");
   }
 
-  /** Adds a file of JSON that is written with single quotes. */
+  /** Adds a JSON file, written with single quotes in place of double quotes. */
   private void put(String name, String json) {
     files.put(name, json.replace('\'', '"').getBytes(UTF_8));
   }
@@ -217,7 +217,8 @@ class SlackExportTest {
 
   @Test
   void shouldImportOrReportEveryMessageOfADamagedExport() {
-    assertThat(EmojiNames.emoji("+1")).isPresent(); // loads the emoji outside the caps
+    assertThat(EmojiNames.emoji("+1"))
+        .isPresent(); // Loads the emoji table outside the resource caps.
     String message =
         """
         {"user":"U1","bot_id":"B1","text":"<@U1> :+1:","ts":"1.1","thread_ts":"1.0","edited":{"ts":"2"},

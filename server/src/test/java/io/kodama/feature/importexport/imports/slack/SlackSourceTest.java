@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Exports as they come out of Slack, and as people pack them again. */
+/** Tests Slack exports, both original and repacked by users. */
 class SlackSourceTest {
 
   @TempDir private Path folder;
@@ -67,7 +67,7 @@ class SlackSourceTest {
         "D1/2026-05-03.json", "[{\"user\": \"U2\", \"text\": \"secret\", \"ts\": \"1777772800\"}]");
   }
 
-  @SuppressWarnings("PreferCharsetOverload") // it is private
+  @SuppressWarnings("PreferCharsetOverload") // The Charset overload is private.
   private Path pack(Random random) {
     Path zip = folder.resolve("export.zip");
     boolean isWindows = random.nextBoolean();

@@ -6,7 +6,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.Duration;
 
-/** What services are asked to show in tests. */
+/** Sample notifications for tests of push services. */
 public final class Samples {
 
   public static final Notification NOTIFICATION =
@@ -21,7 +21,7 @@ public final class Samples {
           true,
           Duration.ofHours(2));
 
-  /** The longest there is: names and quotation in letters of four bytes. */
+  /** The largest possible notification, with names and excerpt in four-byte characters. */
   public static final Notification LONGEST =
       new Notification(
           new UserId(Long.MAX_VALUE),
@@ -36,7 +36,7 @@ public final class Samples {
           "50件の会話に新着メッセージ計5000件",
           Long.MAX_VALUE);
 
-  /** What Apple, Google and browsers take, in bytes. */
+  /** The payload limit of Apple, Google and browsers, in bytes. */
   public static final int LONGEST_PAYLOAD = 4096;
 
   private Samples() {}

@@ -36,13 +36,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 
 /**
- * A push service on this machine, over TLS, HTTP/2 for who wants it: keeps what it is asked, and
- * answers as told, else with 200 and an empty object. As Apple's does, it takes one request at a
- * time on each HTTP/2 connection until it has accepted one there.
+ * A local push service over TLS, with optional HTTP/2. It records requests and returns queued
+ * responses, or by default 200 with an empty object. Like APNs, it allows one stream per HTTP/2
+ * connection until it has accepted a request on it.
  */
 public final class StandIn implements AutoCloseable {
 
-  /** What a connection bears after the first accepted request. */
+  /** The stream limit of a connection after its first accepted request. */
   private static final int STREAMS = 10;
 
   private static final int CLOSE = -1;
@@ -58,7 +58,7 @@ public final class StandIn implements AutoCloseable {
   /** Completes when a request arrives that gets no response. */
   private volatile CompletableFuture<Void> hung = new CompletableFuture<>();
 
-  /** One request, header names in lower case. */
+  /** A received request, with header names in lower case. */
   public record Request(
       String version, String method, String path, Map<String, String> headers, Buffer content) {
 
@@ -76,11 +76,11 @@ public final class StandIn implements AutoCloseable {
   }
 
   /**
-   * @param status 0 for none at all
+   * @param status the HTTP status, or 0 to send no response
    */
   public record Answer(int status, String body, Map<String, String> headers) {}
 
-  /** Makes a certificate for {@code localhost}. */
+  /** Starts the server with a new certificate for {@code localhost}. */
   public StandIn(Path folder) throws Exception {
     LocalhostCertificate certificate = LocalhostCertificate.make(folder.resolve("stand-in.p12"));
     tls = certificate.trusting();
@@ -104,7 +104,7 @@ public final class StandIn implements AutoCloseable {
     warmUp();
   }
 
-  /** The first exchange of a process by TLS can take longer than the connect timeout. */
+  /** The first TLS exchange of a process can take longer than the connect timeout. */
   private void warmUp() {
     HttpRequest request = HttpRequest.newBuilder(URI.create(url())).build();
     try (HttpService client = client()) {
@@ -158,7 +158,9 @@ public final class StandIn implements AutoCloseable {
     response.end(Buffer.buffer(answer.body()));
   }
 
-  /** Returns a client that trusts only this server and times out at once on {@link #willHang}. */
+  /**
+   * Returns a client that trusts only this server and times out immediately on {@link #willHang}.
+   */
   public HttpService client() {
     return new HttpService(tls, Duration.ofSeconds(60), this::awaitResponse);
   }
@@ -174,7 +176,7 @@ public final class StandIn implements AutoCloseable {
     return response.get();
   }
 
-  /** As if nobody had asked anything yet. */
+  /** Clears the recorded requests, the queued responses and the connection count. */
   public void forget() {
     requests.clear();
     answers.clear();
@@ -193,32 +195,32 @@ public final class StandIn implements AutoCloseable {
     answers.add(new Answer(status, body, Map.of(header, value)));
   }
 
-  /** The next request gets no answer. */
+  /** Sends no response to the next request. */
   public void willHang() {
     willAnswer(0, "");
   }
 
-  /** The next request is read, and its connection closed. */
+  /** Reads the next request and closes its connection. */
   public void willClose() {
     willAnswer(CLOSE, "");
   }
 
-  /** Ends all connections as servers do that have seen nothing for long, or go away. */
+  /** Sends GOAWAY on all connections, as a server does when it is idle or shutting down. */
   public void goAway() {
     connections.forEach(connection -> connection.goAway(0));
   }
 
-  /** How many connections were ever made. */
+  /** Returns the number of connections accepted so far. */
   public int connected() {
     return connected.get();
   }
 
-  /** How many requests it got that nobody has taken. */
+  /** Returns the number of received requests that {@link #take} has not returned yet. */
   public int waiting() {
     return requests.size();
   }
 
-  /** The next request that it got. */
+  /** Waits for and returns the next received request. */
   public Request take() throws InterruptedException {
     Request request = requests.poll(60, TimeUnit.SECONDS);
     if (request == null) {

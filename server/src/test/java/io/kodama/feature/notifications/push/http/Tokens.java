@@ -10,18 +10,21 @@ import java.security.PublicKey;
 import java.security.Signature;
 import java.util.Base64;
 
-/** Reads signed tokens as a service does, and writes keys as one gives them out. */
+/**
+ * Verifies JWTs as a push service does, and encodes keys in the format in which the services issue
+ * them.
+ */
 public final class Tokens {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private Tokens() {}
 
-  /** Header and claims of a token. */
+  /** The header and claims of a token. */
   public record Opened(JsonNode header, JsonNode claims) {}
 
   /**
-   * @throws GeneralSecurityException when the signature is not of this key
+   * @throws GeneralSecurityException if the signature does not match the key
    */
   public static Opened open(String token, PublicKey key)
       throws GeneralSecurityException, IOException {
@@ -40,7 +43,7 @@ public final class Tokens {
     return new Opened(header, JSON.readTree(Base64.getUrlDecoder().decode(parts[1])));
   }
 
-  /** PKCS #8 in PEM. */
+  /** Encodes the private key as PKCS #8 in PEM format. */
   public static String pem(KeyPair keys) {
     return "-----BEGIN PRIVATE KEY-----\n"
         + Base64.getMimeEncoder(64, new byte[] {'\n'})

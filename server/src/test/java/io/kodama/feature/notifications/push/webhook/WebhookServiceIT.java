@@ -21,7 +21,7 @@ class WebhookServiceIT {
 
   private static final String SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 
-  /** The example that libraries of Standard Webhooks are tested with. */
+  /** The test vector of the Standard Webhooks libraries. */
   @Test
   void shouldSignAsTheStandardSays() {
     assertThat(

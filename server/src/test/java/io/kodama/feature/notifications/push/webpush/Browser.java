@@ -18,8 +18,8 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The receiving side of RFC 8291, written from the standard and not from our sending side: HKDF by
- * its two HMACs.
+ * The receiving side of RFC 8291, implemented from the standard independently of the sending side.
+ * HKDF is computed from its two HMAC steps.
  */
 public final class Browser {
 
@@ -32,7 +32,7 @@ public final class Browser {
     new SecureRandom().nextBytes(secret);
   }
 
-  /** What {@code PushManager.subscribe} would give the page. */
+  /** Returns the subscription that {@code PushManager.subscribe} would return to the web app. */
   public Subscription subscription(String endpoint) {
     return new Subscription(PushKind.WEBPUSH, endpoint, publicKey(), secret(), "en");
   }
@@ -49,7 +49,7 @@ public final class Browser {
     return P256.point((ECPublicKey) keys.getPublic());
   }
 
-  /** What the service worker would get. */
+  /** Returns the payload that the service worker would receive. */
   public String decrypt(byte[] body) throws GeneralSecurityException {
     ByteBuffer in = ByteBuffer.wrap(body);
     byte[] salt = take(in, 16);

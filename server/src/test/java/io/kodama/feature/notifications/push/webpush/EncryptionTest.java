@@ -9,7 +9,7 @@ import java.security.spec.InvalidKeySpecException;
 import java.util.Base64;
 import org.junit.jupiter.api.Test;
 
-/** The example of RFC 8291, appendix A, byte for byte. */
+/** Checks the example in RFC 8291, appendix A, byte for byte. */
 class EncryptionTest {
 
   private static final String TEXT = "When I grow up, I want to be a watermelon";

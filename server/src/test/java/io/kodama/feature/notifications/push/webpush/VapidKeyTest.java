@@ -26,7 +26,7 @@ class VapidKeyTest {
           + "kMlMuCGSK2rpiUfnK9ojFwDXb1JrErtmysazNjjvW2L9OkSSHzvoD1oA, k=BA1Hxzyi1RUM1b5wjxsn7nGxAszw2u61m"
           + "164i3MrAIxHF6YK5h4SDYic-dRuU_RCPCfA5aq9ojSwk5Y2EmClBPs";
 
-  /** The claims, when the signature is good. */
+  /** Verifies the signature and returns the claims. */
   static String verified(String authorization) throws GeneralSecurityException {
     Matcher parts = FORM.matcher(authorization);
     assertThat(parts.matches()).as(authorization).isTrue();

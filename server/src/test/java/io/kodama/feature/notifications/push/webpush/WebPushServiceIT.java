@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Against a push service and a browser that know only the standards. */
+/** Tests against a push service and a browser that implement only the standards. */
 class WebPushServiceIT {
 
   private static final InstantSource NOON =
